@@ -26,6 +26,7 @@
 #include "history/archives/saved_history.h"
 #include "history/incident/client_errors.h"
 #include "history/incident/incident_link.h"
+#include "history/outages/incident_log.h"
 #include "history/recording/numbers.h"
 #include "model/day.h"
 #include "model/problem.h"
@@ -199,6 +200,9 @@ static void incident_find_failed(const struct settings *settings, const struct w
 	report->failed = client_errors_find(counts.items.items, counts.items.count,
 					    incident->from_ms, to_ms);
 	vec_done(&counts.items);
+	const struct incident_log_entry *entry = incident->recorded;
+	if (entry != NULL && (entry->services.count == 0 || incident_log_has_outages(entry)))
+		client_errors_take_costs(&report->failed, entry->costs, entry->services.count);
 }
 
 /* Chooses the incident at the time that the user asks for, and adds the data for its page. False with `err` if there is none. */

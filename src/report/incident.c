@@ -16,6 +16,7 @@
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/observations.h"
 #include "diagnosis/wording/tcp_services.h"
 #include "history/incident/client_errors.h"
@@ -89,22 +90,20 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 
 /* The page */
 
-/* "412 requests failed", or NULL if none failed or were counted. */
-static const char *incident_count_failed(struct report_doc *doc, const struct vec *failed)
+/* What its card said once it was over; "" if that was not recorded. */
+static const char *incident_describe_costs(struct report_doc *doc, const struct incident *incident)
 {
-	int64_t count = 0;
-	const char **tcp = arena_array(doc->arena, failed->count, sizeof(*tcp));
-	struct names uncounted = { tcp, 0 };
-	VEC_FOREACH (const struct client_errors, item, failed) {
-		count += item->count;
-		if (!item->requests)
-			tcp[uncounted.count++] = item->service;
-	}
-	if (count == 0)
-		return NULL;
-	return report_doc_text(doc, "%" PRId64 " %s%s failed%s", count,
-			       uncounted.count < failed->count ? "request" : "connection",
-			       text_plural(count), tcp_services_caveat(uncounted, doc->arena));
+	const struct incident_log_entry *entry = incident->recorded;
+	if (entry == NULL || entry->to_ms == CLOCK_UNKNOWN || entry->is_cut ||
+	    !incident_log_has_outages(entry))
+		return "";
+	const size_t count = entry->services.count;
+	const struct live_incident card = {
+		.location.depth = entry->depth,
+		.costs = arena_copy(doc->arena, entry->costs, count, sizeof(*entry->costs)),
+		.cost_count = count,
+	};
+	return headline_costs(&card, doc->arena);
 }
 
 /* Returns the sentence on what people missed, without its full stop. */
@@ -112,15 +111,30 @@ static const char *incident_describe_loss(struct report_doc *doc,
 					  const struct incident_report *report,
 					  const struct incident *incident)
 {
+	const char **tcp = arena_array(doc->arena, report->failed.count, sizeof(*tcp));
+	struct names uncounted = { tcp, 0 };
+	int64_t count = 0;
+	bool requests = false;
+	VEC_FOREACH (const struct client_errors, item, &report->failed) {
+		count += item->count;
+		requests |= item->requests;
+		if (item->is_tcp)
+			tcp[uncounted.count++] = item->service;
+	}
+	const char *caveat = count == 0 ? "" : tcp_services_caveat(uncounted, doc->arena);
+	const char *costs = incident_describe_costs(doc, incident);
+	if (costs[0] != '\0')
+		return report_doc_text(doc, "Impact: %s%s", costs, caveat);
 	char missed[TEXT_SIZE];
-	const char *failed = incident_count_failed(doc, &report->failed);
+	const char *failed =
+		report_doc_text(doc, "%" PRId64 " %s%s failed%s", count,
+				requests ? "request" : "connection", text_plural(count), caveat);
 	if (incident_missed(incident, missed, sizeof(missed))[0] != '\0')
-		return report_doc_text(doc, "Impact: %s%s%s", missed, failed == NULL ? "" : "; ",
-				       text_or(failed, ""));
-	return failed == NULL
-		       ? "No known downtime"
-		       : report_doc_text(doc, "No service is known to have been down, but %s",
-					 failed);
+		return report_doc_text(doc, "Impact: %s%s%s", missed, count == 0 ? "" : "; ",
+				       count == 0 ? "" : failed);
+	return count == 0 ? "No known downtime"
+			  : report_doc_text(doc, "No service is known to have been down, but %s",
+					    failed);
 }
 
 /* Returns a few sentences: the event and its reason, the unavailable entities, the end, and the
@@ -150,6 +164,22 @@ static const char *incident_summary(struct report_doc *doc, const struct inciden
 			       lasted, effects[0] == '\0' ? "" : ". Effects: ", effects);
 }
 
+/* "failing for 9s, which counts as ", if only some requests of a service failed; else "". A report
+ * counts their share of that time as downtime. */
+static const char *incident_describe_partial(struct report_doc *doc,
+					     const struct incident *incident,
+					     const struct outage *outage)
+{
+	const struct incident_log_entry *entry = incident->recorded;
+	const struct service_cost *cost =
+		entry == NULL ? NULL
+			      : FIND_BY(entry->costs, entry->services.count, service, outage->name);
+	if (cost == NULL || cost->was_down || cost->failing_ms <= outage->lost_ms)
+		return "";
+	return report_doc_text(doc, "failing for %s, which counts as ",
+			       EVENT_GROUP_SECONDS(cost->failing_ms + 500));
+}
+
 /* Writes the outages, and the failures that HAProxy counted for each service. */
 static void incident_put_missed(struct report_doc *doc, const struct incident_report *report,
 				const struct incident *incident)
@@ -165,9 +195,10 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 			continue;
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;
-		report_doc_line(doc, outage->from_ms, "%s%s down for %s%s%s%s%s%s",
+		report_doc_line(doc, outage->from_ms, "%s%s %sdown for %s%s%s%s%s%s",
 				outage->is_recorded ? "service " : "",
 				incident_text_outage_name(outage, name, sizeof(name)),
+				incident_describe_partial(doc, incident, outage),
 				incident_text_exactness(outage->within_ms, outage->at_most),
 				CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
 				outage->times > 1

@@ -52,7 +52,7 @@ class DemoPast(Service):
         failure, = (incident for incident in json.loads(run("incident", past, "--format=json").stdout)["incidents"]
                     if "galera failed" in incident["what"])
         self.assertRegex(run("incident", failure["from"], past).stdout,
-                         r"Unknown state\. No service is known to have been down, but \d+ requests failed\.")
+                         r"Unknown state\. No service is known to have been down, but \d+ requests failed, not counting errors in sessions of \w+")
         handover = run("handover", f"--recordings={self.folder.name}", "--since=24h", "--pacemaker=off", "--corosync=off", "--haproxy=off")
         self.assertRegex(handover.stdout, "✗ .*monitor of galera failed")
         self.assertRegex(run("report", past, "--format=html").stdout, "(?s)<h2>Incidents.*monitor of galera failed")

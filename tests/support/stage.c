@@ -14,6 +14,7 @@
 #include "cli/demo/demo.h"
 #include "cli/demo/demo_state.h"
 #include "collectors/list.h"
+#include "engine/engine.h"
 #include "model/bundle.h"
 #include "model/corosync.h"
 #include "model/haproxy.h"
@@ -285,4 +286,39 @@ void stage_assert_well(const struct stage *stage)
 		section_unref(section);
 	}
 	stage_assert_membership(stage, DEMO_NODES, 4);
+}
+
+void stage_restart(struct stage *stage, uint64_t seed)
+{
+	struct clock_fake *clock = &stage->run->clock;
+	clock->wall_ahead_us = (STAGE_START_MS + 1000) * 1000 - clock->mono_us;
+	demo_free(stage->demo);
+	stage_open(stage, seed);
+	stage_start(stage);
+}
+
+static bool is_quiet(void *user)
+{
+	const struct stage *stage = user;
+	return io_pending(stage->run->io) == 0;
+}
+
+/* Children take no time on the fake clock. */
+static void finish_work(struct stage *stage)
+{
+	for (io_run_advance(stage->run, 0); !is_quiet(stage); io_run_advance(stage->run, 0))
+		run_until(stage->run, is_quiet, stage);
+}
+
+void stage_watch_second(struct stage *stage, struct engine *engine)
+{
+	demo_tick(stage->demo, stage->now_ms += 1000);
+	finish_work(stage);
+	if (stage->changes_watched != stage->changes)
+		engine_refresh(engine);
+	stage->changes_watched = stage->changes;
+	finish_work(stage);
+	io_run_advance(stage->run, 1000);
+	engine_tick(engine);
+	finish_work(stage);
 }

@@ -21,6 +21,7 @@
 #define STAGE_NODES     12 /* with the guest nodes of three bundles */
 
 struct demo;
+struct engine;
 struct hap_row;
 struct io_run;
 struct source;
@@ -33,6 +34,7 @@ struct stage {
 	struct error error;
 	struct bytes said; /* a line for each: severity|subject|text */
 	size_t changes;
+	size_t changes_watched; /* that an engine was told of */
 	bool settled; /* of the sandbox, where the test itself asked */
 	unsigned actions;
 };
@@ -54,6 +56,12 @@ int stage_tear_down(void **state);
 void stage_open(struct stage *stage, uint64_t seed);
 void stage_begin(struct stage *stage); /* starts it */
 void stage_start(struct stage *stage); /* starts it and waits until it has started */
+
+/* A started demo of this seed in place of the current one, with the fake clock at its time. */
+void stage_restart(struct stage *stage, uint64_t seed);
+
+/* Lets a second pass for the demo and for an engine that reads it. */
+void stage_watch_second(struct stage *stage, struct engine *engine);
 
 void stage_wait(struct stage *stage); /* until no step is under way */
 void stage_pass(struct stage *stage, int seconds); /* lets time go by */

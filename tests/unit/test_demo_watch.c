@@ -36,7 +36,6 @@ struct watcher {
 	struct discovery discovery;
 	struct engine *engine;
 	struct bytes timeline;
-	size_t changes; /* of the demo, that the engine was told of */
 	uint64_t last_event;
 	const char *headline; /* as a gist */
 	const char *details;
@@ -46,19 +45,6 @@ struct watcher {
 
 static void ignore_change(UNUSED void *user)
 {
-}
-
-static bool is_quiet(void *user)
-{
-	const struct stage *stage = user;
-	return io_pending(stage->run->io) == 0;
-}
-
-/* Children take no time on the fake clock. */
-static void finish_work(struct stage *stage)
-{
-	for (io_run_advance(stage->run, 0); !is_quiet(stage); io_run_advance(stage->run, 0))
-		run_until(stage->run, is_quiet, stage);
 }
 
 /* A line without its figures, whose changes are no news. Digits in names stay. */
@@ -168,17 +154,8 @@ static void look(struct watcher *watcher)
 
 static void watch_for(struct watcher *watcher, int seconds)
 {
-	struct stage *stage = watcher->stage;
 	for (int i = 0; i < seconds; i++) {
-		demo_tick(stage->demo, stage->now_ms += 1000);
-		finish_work(stage);
-		if (watcher->changes != stage->changes)
-			engine_refresh(watcher->engine);
-		watcher->changes = stage->changes;
-		finish_work(stage);
-		io_run_advance(stage->run, 1000);
-		engine_tick(watcher->engine);
-		finish_work(stage);
+		stage_watch_second(watcher->stage, watcher->engine);
 		look(watcher);
 	}
 }
@@ -189,11 +166,7 @@ static void watch_begin(struct watcher *watcher, struct stage *stage, uint64_t s
 	const struct engine_options options = {
 		.interval_ms = -1, .timeout_ms = -1, .for_job = true, .changed = ignore_change
 	};
-	struct clock_fake *clock = &stage->run->clock;
-	clock->wall_ahead_us = (STAGE_START_MS + 1000) * 1000 - clock->mono_us;
-	demo_free(stage->demo);
-	stage_open(stage, seed);
-	stage_start(stage);
+	stage_restart(stage, seed);
 	*watcher = (struct watcher){ .stage = stage,
 				     .arena = arena_new(),
 				     .settings = demo_settings(stage->demo),

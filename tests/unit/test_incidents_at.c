@@ -15,13 +15,17 @@
 
 static void the_time_that_holter_saw_opens_that_incident(UNUSED void **state)
 {
-	/* The second one was seen 3s before its first event, while the first was still going on. */
+	/* The second one was seen 3s before its start, while the first was still going on. */
 	const struct incident_log_entry seen = { .from_ms = 120400 };
 	const struct incident items[] = {
 		{ .from_ms = 1000, .to_ms = 200000 },
 		{ .from_ms = 123400, .to_ms = 150000, .recorded = &seen },
 	};
-	const struct incidents all = { .items = items, .count = ARRAY_SIZE(items) };
+	/* Its first event, a resource that was found stopped, is dated by an estimate. */
+	struct timeline_event first = { .at_ms = 30500 };
+	const struct timeline timeline = { .events = &first, .count = 1 };
+	const struct incidents all = { &timeline, items, .count = ARRAY_SIZE(items) };
+	assert_ptr_equal(incidents_at(&all, 30000), &items[1]);
 	assert_ptr_equal(incidents_at(&all, 120000), &items[1]);
 	assert_ptr_equal(incidents_at(&all, 123000), &items[1]);
 	assert_ptr_equal(incidents_at(&all, 119000), &items[0]);

@@ -6,6 +6,7 @@
 #include "diagnosis/wording/headline.h"
 
 #include <inttypes.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
@@ -389,6 +390,16 @@ static void headline_add_requests(struct bytes *out, const struct live_incident 
 	if (count > 0)
 		bytes_printf(out, "; %s%" PRId64 " request%s failed", is_partial ? "at least " : "",
 			     count, count == 1 ? "" : "s");
+}
+
+const char *headline_costs(const struct live_incident *incident, struct arena *arena)
+{
+	size_t count;
+	struct bytes out = { 0 };
+	bytes_append_string(&out, headline_cost(incident, arena));
+	headline_add_requests(&out, incident, headline_sum_costs(incident, &count).failed_requests);
+	const char *text = text_or(arena_take(arena, &out), "");
+	return text + strspn(text, "; ");
 }
 
 /* A statement about an incident, followed by what that has cost. */

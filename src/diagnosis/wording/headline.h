@@ -50,6 +50,9 @@ const char *headline_text(const struct live_incidents *all, const struct live_in
 /* Whether it began with a node that was stopped, and not lost. */
 bool headline_is_clean_stop(const struct live_incident *incident);
 
+/* "11 services were down for up to 8s; 40 requests failed", or "". */
+const char *headline_costs(const struct live_incident *incident, struct arena *arena);
+
 /* In the past tense: "controller-1 was lost; 11 services were down for 8s". */
 const char *headline_summary(const struct live_incident *incident, struct arena *arena);
 

@@ -13,6 +13,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "model/day.h"
+#include "model/live_incident.h"
 
 /* Errors are counted from this long before the loss of a node is known until HAProxy uses a server again. */
 #define AROUND_MS 10000
@@ -130,6 +131,7 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 			.service = sums->service,
 			.count = sums->failed + (requests ? sums->answers : sums->connections),
 			.requests = requests,
+			.is_tcp = !requests && sums->has_sessions,
 			.fewer = client_errors_find_fewer(sums, from_ms, to_ms),
 		};
 		if (failed.count > 0 || failed.fewer > 0 || sums->meanwhile.ms > 0)
@@ -139,6 +141,26 @@ struct vec client_errors_find(const struct traffic *items, size_t count, int64_t
 	vec_done(&tallies);
 	vec_sort(&found, sizeof(struct client_errors), client_errors_most_first);
 	return found;
+}
+
+void client_errors_take_costs(struct vec *found, const struct service_cost *costs, size_t count)
+{
+	struct map indexes = { 0 };
+	for (size_t i = 0; i < found->count; i++) {
+		struct client_errors *item = (struct client_errors *)found->items + i;
+		item->count = 0;
+		map_add(&indexes, item->service, i);
+	}
+	for (size_t i = 0; i < count; i++) {
+		const size_t at = map_get(&indexes, costs[i].service);
+		if (at != MAP_NONE)
+			((struct client_errors *)found->items)[at].count = costs[i].failed_requests;
+		else if (costs[i].failed_requests > 0)
+			VEC_ADD(found, struct client_errors, costs[i].service,
+				costs[i].failed_requests, .requests = true);
+	}
+	map_done(&indexes);
+	vec_sort(found, sizeof(struct client_errors), client_errors_most_first);
 }
 
 const char *client_errors_text(const struct client_errors *failed, struct arena *arena)

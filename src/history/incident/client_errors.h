@@ -12,6 +12,7 @@
 #include "base/vec.h"
 
 struct arena;
+struct service_cost;
 struct traffic;
 
 /* Counts from this long before a span show how many sessions are usual. */
@@ -22,6 +23,7 @@ struct client_errors {
 	const char *service;
 	int64_t count; /* of failed requests, or of failed connections */
 	bool requests;
+	bool is_tcp; /* it has had sessions, and HAProxy saw no request in them */
 	int64_t fewer; /* sessions than in the hour before; 0: by chance, or unknown */
 };
 
@@ -29,6 +31,10 @@ struct client_errors {
  * The caller has vec_done(). */
 struct vec client_errors_find(const struct traffic *items, size_t count, int64_t from_ms,
 			      int64_t to_ms);
+
+/* Replaces those counts with the ones that a recorder charged to the incident. Counters go by the
+ * minute, and cannot tell overlapping incidents apart. The names are borrowed. */
+void client_errors_take_costs(struct vec *found, const struct service_cost *costs, size_t count);
 
 /* "412 requests failed", "412 requests failed, about 300 sessions fewer than usual"; in the arena. NULL: nothing failed. */
 const char *client_errors_text(const struct client_errors *failed, struct arena *arena);

@@ -385,10 +385,15 @@ static void incident_attach_episodes(struct finder *f)
 		const bool is_counted = f->timeline->events[i].kind == TIMELINE_CLIENTS_FAILED &&
 					episode->rank == 0;
 		episode->entry = is_counted ? ATTACH_NONE : entries[i];
-		if (episode->entry != ATTACH_NONE)
-			episode->from_ms =
-				MIN(episode->from_ms,
-				    incident_log_at(f->incident_log, entries[i])->from_ms);
+		if (episode->entry == ATTACH_NONE)
+			continue;
+		/* A resource that a monitor finds stopped is dated by half of its interval, which
+		 * can reach into an earlier incident. The recorder's start counts within such bounds. */
+		const struct timeline_event *root = &f->timeline->events[i];
+		const int64_t seen_ms = incident_log_at(f->incident_log, entries[i])->from_ms;
+		const int64_t within_ms = episode->from_ms == root->at_ms ? root->within_ms : 0;
+		if (seen_ms - MAX(within_ms, 0) <= episode->from_ms)
+			episode->from_ms = seen_ms;
 	}
 	free(entries);
 }
@@ -1012,9 +1017,10 @@ const struct incident *incidents_at(const struct incidents *incidents, int64_t a
 		const struct incident *incident = &incidents->items[i];
 		if (incident->from_ms / 1000 == at_ms / 1000)
 			return incident;
-		/* A console or a hook knows only the time at which holter saw it begin. */
+		/* A console knows only when holter saw it begin, and `holter events` only its first event. */
 		if (incident->recorded != NULL &&
-		    incident->recorded->from_ms / 1000 == at_ms / 1000)
+		    (incident->recorded->from_ms / 1000 == at_ms / 1000 ||
+		     incidents->timeline->events[incident->first].at_ms / 1000 == at_ms / 1000))
 			noticed = incident;
 		if (incident->from_ms <= at_ms &&
 		    (incident->to_ms == CLOCK_UNKNOWN || incident->to_ms >= at_ms))
