@@ -1068,6 +1068,26 @@ static void a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not(void **
 	}
 }
 
+/* The fencing can cut off the node's HAProxy a poll before Pacemaker reports the node as UNCLEAN. */
+static void a_fencing_continues_that_outage_after_a_failed_poll(void **state)
+{
+	const struct problem stopping =
+		make(PROBLEM_RESOURCE_STOPPED,
+		     (struct entity){ ENTITY_RESOURCE, "neutron-server", NULL, NULL });
+	const struct problem unread =
+		make(PROBLEM_SOURCE_FAILED,
+		     (struct entity){ ENTITY_SOURCE, "haproxy:ctl2", "ctl2", NULL });
+	const struct problem busy =
+		make(PROBLEM_TRANSITION_RUNNING, (struct entity){ ENTITY_CLUSTER, "", NULL, NULL });
+	services_hit = 1;
+	SEE(60, busy, effect(stopping));
+	SEE(1, busy, effect(stopping), unread);
+	SEE(20, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"), effect(stopping), effect(unread));
+	services_hit = 0;
+	CALM(100);
+	assert_int_equal(item_last_incident(problems)->costs[0].failing_ms, 81000);
+}
+
 static void only_outages_within_a_minute_are_one_incident(void **state)
 {
 	const struct problem left = server_down("neutron", "ctl2");
@@ -1146,6 +1166,7 @@ int main(void)
 		TEST(an_incident_has_the_start_of_its_outage),
 		TEST(the_services_of_a_lost_node_are_down_since_its_links),
 		TEST(a_fencing_continues_the_outage_of_a_stop_but_a_loss_does_not),
+		TEST(a_fencing_continues_that_outage_after_a_failed_poll),
 		TEST(a_start_that_times_out_continues_the_wait_for_it),
 		TEST(margins_that_are_lost_together_are_one_fault),
 		TEST(a_vip_takes_its_outage_along),

@@ -284,15 +284,21 @@ static bool ownership_began_together(const struct incident_draft *a, const struc
 /* Otherwise it was an earlier fault, which the new one only masks. A daemon's fault can take
  * minutes to show, as when its start times out, and so can the fencing for a stop that does. The loss
  * of a node cannot. */
-static bool ownership_was_symptom(const struct incident_draft *whole,
+static bool ownership_was_symptom(const struct incident_update *update,
+				  const struct incident_draft *whole,
 				  const struct incident_draft *part)
 {
 	const struct fault_location *location = &part->it.location;
 	if (ownership_began_together(whole, part) || claim_is_own_view(location, &whole->it.cause))
 		return true;
+	/* It has lost its services a poll earlier if the fencing first showed as a failed source. */
 	const bool has_escalated =
-		ownership_is_condemned(&whole->it) && part->it.phase == LIVE_FAILING;
-	return (whole->it.location.depth < DEPTH_NODE || has_escalated) && !part->it.is_waiting &&
+		ownership_is_condemned(&whole->it) &&
+		(part->it.phase == LIVE_FAILING ||
+		 incident_is_within(update, part->it.served_ms, INCIDENT_SPREAD_MS));
+	if (has_escalated)
+		return !location->is_standing;
+	return whole->it.location.depth < DEPTH_NODE && !part->it.is_waiting &&
 	       !location->is_standing;
 }
 
@@ -336,7 +342,7 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 static void ownership_merge(struct incident_update *update, struct incident_draft *whole,
 			    struct incident_draft *part)
 {
-	const bool was_symptom = ownership_was_symptom(whole, part);
+	const bool was_symptom = ownership_was_symptom(update, whole, part);
 	/* An earlier fault's outage would be told nowhere. It has no problem left, and ends by itself. */
 	if (!was_symptom && part->it.cost_count > 0)
 		return;
