@@ -117,6 +117,27 @@ static void an_ended_incident_says_what_it_has_cost(void **state)
 	events_free(s.events);
 }
 
+/* As recurrence.c splits an incident: the open one keeps the id. */
+static void an_earlier_outage_keeps_a_line_of_its_own(void **state)
+{
+	struct site s;
+	site_open(&s);
+	struct service_cost cost = { .service = "shop", .was_down = true, .failing_ms = 9000 };
+	struct live_incident *web = site_fail(&s, "web", DEPTH_DAEMON);
+	site_poll(&s, NULL, SEVERITY_OK, 90);
+	struct live_incident *earlier = &s.items[s.all.count++];
+	*earlier = *web;
+	earlier->id = "web-1";
+	earlier->phase = LIVE_OVER;
+	earlier->ended_ms = START_MS + 9000;
+	earlier->costs = &cost;
+	earlier->cost_count = 1;
+	web->began_ms = s.now_ms;
+	site_poll(&s, NULL, SEVERITY_OK, 0);
+	assert_rows(&s, "[web] [web]");
+	events_free(s.events);
+}
+
 static void a_fault_that_lasts_is_in_the_present(void **state)
 {
 	struct site s;
@@ -246,6 +267,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_incident_has_its_own_events_and_no_others),
 		cmocka_unit_test(an_ended_incident_says_what_it_has_cost),
+		cmocka_unit_test(an_earlier_outage_keeps_a_line_of_its_own),
 		cmocka_unit_test(a_fault_that_lasts_is_in_the_present),
 		cmocka_unit_test(a_summary_names_how_a_node_left_and_not_its_recovery),
 		cmocka_unit_test(only_a_watched_stop_is_one_line_with_the_time_away),

@@ -214,11 +214,14 @@ static void event_summaries_move(struct events *events, uint64_t from, uint64_t 
 	}
 }
 
-/* What was wrong before holter looked is in the logs' summaries, and a risk is no happening. */
-static bool event_summaries_is_news(const struct live_incident *incident)
+/* What was wrong before holter looked is in the logs' summaries, and a risk is no happening. An
+ * incident is first seen as over if it is the earlier outage of one that has failed again. */
+static bool event_summaries_is_news(const struct live_incident *incident, int64_t watched_ms)
 {
 	return !incident->is_from_start &&
 	       (incident->phase > LIVE_STANDING ||
+		(incident->phase == LIVE_OVER && incident->cost_count > 0 &&
+		 incident->seen_ms >= watched_ms) ||
 		(incident->phase == LIVE_STANDING && headline_is_clean_stop(incident))) &&
 	       incident->location.depth > DEPTH_VIEW && incident->peak >= SEVERITY_WARNING;
 }
@@ -232,7 +235,8 @@ static bool event_summaries_update(const struct summary_context *t,
 	const struct event *old = ring_get(&events->summaries, index);
 	/* Requests that were still open at the end add to its costs afterward. */
 	const bool is_final = incident->phase == LIVE_OVER && incident->cost_count == 0;
-	if (old == NULL ? !event_summaries_is_news(incident) : old->lasted_ms > 0 && is_final)
+	if (old == NULL ? !event_summaries_is_news(incident, events->watched_ms)
+			: old->lasted_ms > 0 && is_final)
 		return false;
 	const char *heir = incident->merged_into;
 	if (heir == NULL && !live_incident_is_withdrawn(incident))
