@@ -59,13 +59,14 @@ static void incident_facts_add_fencing(const struct incident_update *update,
 	it->fencings[it->fencing_count++] = fencing;
 }
 
-/* Whether an incident began while an action was changing its resource or its node. */
+/* Whether an incident began while an action was changing its resource, its node or its service. */
 static bool incident_facts_began_in(const struct live_incident *it, const struct action_note *note)
 {
 	const struct entity *at = &it->location.at;
 	return MAX(it->seen_ms, it->began_ms) >= note->id &&
 	       it->began_ms <= note->id + action_note_span_ms(note) + INCIDENT_CONFIRM_MS &&
-	       (action_note_has(note->effects, "", at->name) || same_text(note->node, at->node));
+	       (action_note_has(note->effects, "", at->name) || same_text(note->node, at->node) ||
+		(it->cost_count > 0 && action_note_has(note->services, "", it->costs[0].service)));
 }
 
 void incident_facts_follow(struct incident_update *update)

@@ -15,6 +15,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/impact.h"
+#include "diagnosis/wording/incident_chain.h"
 #include "diagnosis/wording/sentence.h"
 
 static bool headline_is_resource_failure(enum problem_code code)
@@ -435,7 +436,10 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	const struct live_incident past = live_incident_in_hindsight(incident);
 	const bool is_over = incident->phase == LIVE_OVER && incident->ended_ms > 0 &&
 			     incident->merged_into == NULL;
-	return headline_with_costs(incident, headline_event(&past, is_over, arena), arena);
+	const struct statement event =
+		incident_chain_add_fencings(&past, headline_event(&past, is_over, arena), arena);
+	return arena_printf(arena, "%s%s", headline_with_costs(incident, event, arena),
+			    incident_chain_action(incident, arena));
 }
 
 const char *headline_so_far(const struct live_incident *incident, struct arena *arena)
