@@ -7,7 +7,7 @@ from cli_case import Case, main
 from test_stories import play
 
 # The plot, and a seed with which every invariant holds.
-WHOLE = {"away": 1}
+WHOLE = {"crash": 1, "broken": 1, "failed-stop": 1, "move": 1, "bad-move": 1, "stuck-move": 1, "standby": 1, "stuck-standby": 1, "away": 1}
 
 
 class MessyStories(Case):
@@ -22,6 +22,16 @@ class MessyStories(Case):
             with self.subTest(output):
                 self.assertRegex(shown, rf"\ds {output}: node1 was fenced.* \[1 fencing\] \[1 failed stop\]")
         self.assertNotRegex(shown, r"(?m)^(split|hidden|fencing|stop|shortened|lengthened|crash):")
+
+    def test_a_lost_node_is_fenced_in_one_incident_and_not_in_the_next(self):
+        shown = play("--messy=aftershock", "--show", "1")
+        self.assertRegex(shown, r"\ds card: node\d was lost and fenced")
+        self.assertNotRegex(shown, r"(?m)^(split|hidden|fencing|invented|crash):")
+
+    def test_the_loss_of_a_node_does_not_hide_an_earlier_outage(self):
+        shown = play("--messy=overlap", "--show", "1")
+        self.assertRegex(shown, r"\ds Events: \w+ had failed .* it was down for ")
+        self.assertNotRegex(shown, r"(?m)^(shortened|fencing|crash):")
 
 
 if __name__ == "__main__":

@@ -238,7 +238,9 @@ static void accounts_read_events(struct accounts *all, enum account_output outpu
 		const struct event_row row = event_rows_at(events, i);
 		const struct event *event = row.event;
 		if (row.part != EVENT_BELOW || account == NULL) {
-			is_live_action = event->logged == TIMELINE_ACTION && event->digest != 0;
+			is_live_action = event->logged == TIMELINE_ACTION &&
+					 event->severity == SEVERITY_INFO &&
+					 event->outage_count == 0;
 			account = accounts_add(all, output, "", event->wall_ms, event->text);
 			account->is_incident = event->is_incident && !is_live_action;
 			accounts_read_impact(all->story, account, event);
