@@ -250,7 +250,7 @@ static void assert_figures_agree(struct stage *stage, uint64_t seed)
 
 static void every_output_has_the_same_figures(void **state)
 {
-	static const uint64_t seeds[] = { 3, 6 };
+	static const uint64_t seeds[] = { 1, 2, 3 };
 	const char *chosen = getenv("FIGURES_SEED");
 	for (size_t i = 0; i < (chosen == NULL ? ARRAY_SIZE(seeds) : 1); i++)
 		assert_figures_agree(*state,

@@ -102,6 +102,9 @@ static void incident_log_update(struct incident_log *incident_log,
 		struct incident_log_entry *known = incident_log_at(incident_log, index);
 		known->is_withdrawn |= incident_log_was_planned(known, entry, at_ms);
 		known->is_cut = false;
+		/* Requests that were still open at the end are counted afterward. */
+		known->services = entry->services;
+		known->costs = entry->costs;
 		return;
 	}
 	if (index == MAP_NONE) {
