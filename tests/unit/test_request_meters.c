@@ -238,22 +238,23 @@ static void downtime_is_the_time_in_which_most_requests_failed(void **state)
 	static const struct {
 		int rate, degraded_polls;
 		struct traffic fault;
+		int repair_polls; /* in which one of the servers works again */
 	} rows[] = {
-		{ 20, 0, { ALL(100) } },
-		{ 1, 0, { ALL(100) } },
-		{ 2, 0, { .all_hang = true } },
-		{ 20, 50, { ALL(100) } },
+		{ 20, 0, { ALL(100) }, 0 },        { 1, 0, { ALL(100) }, 0 },
+		{ 2, 0, { .all_hang = true }, 0 }, { 20, 50, { ALL(100) }, 0 },
+		{ 20, 0, { ALL(100) }, 30 },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		begin(rows[i].rate, 1);
 		PLAY(rows[i].degraded_polls, ALL(20));
 		play(20, rows[i].fault);
+		PLAY(rows[i].repair_polls, .percent = { 0, 100, 100 });
 		PLAY(80, .timeouts = 100);
+		const int64_t down_ms = (int64_t)(20 + rows[i].repair_polls) * POLL_MS;
 		const struct live_incidents *all = watch.built.problems->incidents;
 		assert_int_equal(all->count, 1);
 		assert_true(all->items->costs->was_down);
-		assert_in_range(all->items->costs->failing_ms, 20 * POLL_MS - 3000,
-				20 * POLL_MS + 3000);
+		assert_in_range(all->items->costs->failing_ms, down_ms - 3000, down_ms + 3000);
 		end();
 	}
 }

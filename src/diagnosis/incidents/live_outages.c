@@ -99,17 +99,21 @@ void live_outages_update(struct incident_update *update, const struct map *alias
 	}
 }
 
-/* Whether clients are served although the alarm lasts: only some fail, or their failures have ended
- * and the detector waits for more evidence. */
+/* Whether most clients are served although the alarm lasts: fewer than half fail, or their failures
+ * have ended and the detector waits for more evidence. */
 static bool live_outages_is_partial(const struct incident_update *update,
 				    const struct live_outage *outage)
 {
 	const struct service_level *level = live_incidents_level(update->after, outage->service);
 	const struct request_meter_signs *signs =
 		request_meters_find_signs(update->history, outage->service);
-	if (level == NULL || signs->served_ms < MAX(signs->failed_ms, outage->time.began.to_ms))
+	if (level == NULL || signs->served_ms == 0 ||
+	    signs->served_ms < MAX(signs->failed_ms, outage->time.began.to_ms))
 		return false;
-	return level->health == HEALTH_DEGRADED ||
+	const struct request_meter *meter =
+		request_meters_find(update->history, HAP_BACKEND, outage->service);
+	const double share = request_sum_share(meter->series.failures.verdict.current);
+	return (level->health == HEALTH_DEGRADED && share < 0.5) ||
 	       (level->witness == SEEN_IN_REQUESTS && !signs->is_waiting &&
 		signs->served_ms > signs->failed_ms &&
 		signs->failed_ms >= outage->time.began.from_ms);
