@@ -373,6 +373,7 @@ static bool reprobes;
 
 /* The incidents have the group down from the first time until the second. Zeroed: never. */
 static int64_t down_ms[2];
+static int64_t unnoticed_ms; /* of that */
 
 /* That outage, with a poll each 100ms. */
 static struct live_outage outage_at(int64_t at_ms)
@@ -408,7 +409,8 @@ static const char *measure(const struct reading *readings, size_t count,
 		const int64_t at_ms = readings[i].at_ms;
 		struct live_outage outage = outage_at(at_ms);
 		const struct live_incidents incidents = {
-			.outages = { &outage, down_ms[1] != 0 && at_ms >= down_ms[0], 1 },
+			.outages = { &outage, down_ms[1] != 0 && at_ms >= down_ms[0] + unnoticed_ms,
+				     1 },
 			.updated_ms = at_ms,
 		};
 		const struct measured_look look = { built.cluster,      path,
@@ -465,7 +467,10 @@ static void an_interruption_is_measured(void **state)
 	/* This outage is older than the action. */
 	down_ms[0] = 500;
 	assert_string_equal(measure(moves, 5, &fits), "nothing");
-	down_ms[0] = down_ms[1] = 0;
+	/* This one is only dated so, because its clients had paused. */
+	unnoticed_ms = 1500;
+	assert_string_equal(measure(moves, 5, &fits), "web was down for 9s (expected 4s)");
+	down_ms[0] = down_ms[1] = unnoticed_ms = 0;
 }
 
 /* After a cleanup, Pacemaker calls a resource stopped until it has probed it again, even if the

@@ -54,6 +54,7 @@ struct measured {
 	struct watched_service *watched; /* one for each */
 	struct vec seen; /* struct seen_service, the longest downtime first */
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
+	struct map had_failed; /* the services that had an outage when it began */
 	int64_t begun_ms; /* wall clock */
 	int64_t taken_ms; /* wall clock: the outages that had ended by then are in `seen` */
 	int64_t counted; /* look.failed_total at the last reading */
@@ -240,29 +241,38 @@ static void measured_add_outage(struct measured *w, const char *name, struct dow
 		seen->total.likely_ms += o->ended.to_ms - o->began.to_ms;
 		seen->total.most_ms += o->ended.to_ms - o->began.from_ms;
 	}
-	vec_sort(&w->seen, sizeof(struct seen_service), measured_longest_first);
 }
 
-/* Takes the outages that began during the action, and have just ended. That of a group or VIP
- * behind a backend goes by the backend's name. */
+/* An outage is dated by the last success, which can be older than the action that caused it. */
+static bool measured_is_earlier(const struct measured *w, const struct live_outage *outage)
+{
+	return outage->time.began.to_ms < w->begun_ms &&
+	       map_get(&w->had_failed, outage->service) != MAP_NONE;
+}
+
+/* Takes the outages that were first seen during the action, and have just ended. That of a group or
+ * VIP behind a backend goes by the backend's name. */
 static void measured_take_outages(struct measured *w, const struct measured_look *look)
 {
 	const struct live_outages *outages = &look->incidents->outages;
+	if (outages->count == 0)
+		return;
+	struct map aliases = levels_find_aliases(look->path);
 	for (size_t i = 0; i < outages->count; i++) {
 		const struct live_outage *outage = &outages->items[i];
 		const struct downtime time = outage->time;
-		if (!outage->was_down || time.began.to_ms < w->begun_ms ||
+		if (!outage->was_down || measured_is_earlier(w, outage) ||
 		    time.ended.to_ms == DOWNTIME_OPEN || time.ended.to_ms <= w->taken_ms)
 			continue;
-		struct map aliases = levels_find_aliases(look->path);
 		const size_t backend = map_get(&aliases, outage->service);
 		measured_add_outage(w,
 				    backend == MAP_NONE
 					    ? outage->service
 					    : levels_name(look->path, (uint32_t)backend),
 				    time);
-		map_done(&aliases);
 	}
+	map_done(&aliases);
+	vec_sort(&w->seen, sizeof(struct seen_service), measured_longest_first);
 	w->taken_ms = look->incidents->updated_ms;
 }
 
@@ -297,6 +307,9 @@ struct measured *measured_new(const struct measured_look *look, bool reprobes)
 	service_find_used(&w->services, cluster, w->arena);
 	w->watched = arena_array(w->arena, w->services.services.count + 1, sizeof(*w->watched));
 	measured_keep_operations(w, cluster->pacemaker);
+	const struct live_outages *outages = &look->incidents->outages;
+	for (size_t i = 0; i < outages->count; i++)
+		map_add(&w->had_failed, arena_strdup(w->arena, outages->items[i].service), 0);
 	measured_update(w, look);
 	return w;
 }
@@ -309,6 +322,7 @@ void measured_free(struct measured *w)
 		vec_done(&seen->outages);
 	vec_done(&w->seen);
 	map_done(&w->earlier);
+	map_done(&w->had_failed);
 	service_free_used(&w->services);
 	arena_free(w->arena);
 	free(w);
