@@ -138,12 +138,29 @@ static void the_journal_comes_without_haproxys_requests(UNUSED void **state)
 	arena_free(arena);
 }
 
+static void a_search_of_all_programs_shows_only_haproxy(UNUSED void **state)
+{
+	static const char *const searches[][8] = {
+		{ JOURNAL, "--priority=notice" },
+		{ JOURNAL, "--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" },
+		{ JOURNAL, "--grep=^.(WARNING|ALERT) _TRANSPORT=stdout" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(searches); i++) {
+		assert_int_equal(rights_for(searches[i]), RIGHTS_READ);
+		assert_non_null(rights_find_identifier(searches[i]));
+		assert_string_equal(rights_find_identifier(searches[i]), "haproxy");
+	}
+	static const char *const by_name[] = { JOURNAL, "--identifier=corosync", NULL };
+	assert_null(rights_find_identifier(by_name));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_has_one_right_or_none),
 		cmocka_unit_test(only_the_read_role_includes_another),
 		cmocka_unit_test(the_journal_comes_without_haproxys_requests),
+		cmocka_unit_test(a_search_of_all_programs_shows_only_haproxy),
 		cmocka_unit_test(sbd_devices_are_those_of_the_last_assignment),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -258,8 +258,9 @@ bool rights_prints_secrets(const char *program)
 
 const char *rights_find_identifier(const char *const *words)
 {
+	/* Only an option is sure to begin a word: the rules cannot tell where a value ends. */
 	for (; *words != NULL; words++) {
-		if (text_is_choice("--priority=notice|_TRANSPORT=stdout", *words))
+		if (text_has_prefix_of("--priority=|--grep=", *words))
 			return "haproxy";
 	}
 	return NULL;
