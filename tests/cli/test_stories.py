@@ -262,6 +262,12 @@ class Stories(SeedRanges):
         self.assertNotRegex(timeline, r" ([2-9]|1[0-5])\ds ok")
         self.assertTrue(timeline.endswith("0 of 1 stories failed\n"), timeline)
 
+    def test_a_backend_is_not_called_down_again_when_only_some_requests_fail(self):
+        outage, _, rest = play("--show", "--mixed", "40001864").partition("web is recovering")
+        self.assertIn("critical backend web is down", outage)
+        self.assertIn("critical web is failing requests", rest)
+        self.assertNotIn("web is down", rest)
+
     def test_a_scan_without_any_client_is_critical_only_after_45s_and_names_no_cause(self):
         words = "--show", "--healthy", "--services=1", "--rate=0.002", "--interval=2", "--seconds=240", "1"
         self.assertNotIn("NOTIFY", play("--event=60-100:scan:1/1:10", *words))

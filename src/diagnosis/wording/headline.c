@@ -32,6 +32,10 @@ static bool headline_is_symptom(const struct live_incident *incident)
 	case PROBLEM_SERVER_DOWN:
 	case PROBLEM_SERVER_DOWN_BUT_STARTED:
 	case PROBLEM_SERVER_FLAPPING: return true;
+	/* Its servers are back, and the failures since then have no problem of their own yet. */
+	case PROBLEM_BACKEND_DOWN:
+		return incident->cause_gone_ms >= 0 && incident->health == HEALTH_DEGRADED &&
+		       incident->best_health == HEALTH_DEGRADED;
 	default: return incident->location.depth == DEPTH_CLIENTS && !incident->cause.over;
 	}
 }
