@@ -122,7 +122,7 @@ struct service_cost {
 	bool was_down; /* else only some of its requests failed */
 	bool is_failing; /* at the last update */
 	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
-	bool is_alias; /* a group or VIP whose backend has a cost too; not recorded */
+	bool is_alias; /* a group or VIP whose backend has a cost too */
 	int64_t failing_ms; /* with `was_down`, the sum of its outages */
 	int64_t partial_ms; /* of that, while some requests succeeded; not recorded */
 	/* Its latest outage, which reports take from a recording. 0: it has had none; -1: the release
