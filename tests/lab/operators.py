@@ -276,7 +276,7 @@ def an_action_owns_what_it_leaves_behind(lab):
         ban = rf'by +ada with holter: ban batch {idle}.*\("new disk"\)'
         console.see(ban, lost="leftover|in progress|if unintended")
         console.see(r"it expires at \d")
-        console.see(r"changed .*, as ada ran ban")
+        console.see(r"changed .*, probably as ada ran ban")
         status = lab.run("node3", "env", *bob, lab.holter, "status", LONG_TIMEOUT).stdout
         assert re.search(f"by ada with holter: ban batch {idle}", " ".join(status.split())) and status.count("batch is banned") == 1, status
         for pause, resume in (("unmanage",), ("manage",)), (("resource-maintenance", "on"), ("resource-maintenance", "off")):

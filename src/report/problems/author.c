@@ -237,7 +237,7 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 		/* Somebody else may have undone and repeated it before holter looked. */
 		const bool is_sure = p->since_ms >= 0 || event != NULL ||
 				     (author_is_configured(p) &&
-				      action_note_list_at_last_change(&notes, wc->cluster) != NULL);
+				      action_note_list_at_last_change(&notes, wc->cluster) == note);
 		const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
 						 action_note_author(note, arena));
 		return (struct author){ .words = words, .action = words, .is_intended = is_sure };
