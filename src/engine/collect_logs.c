@@ -126,12 +126,14 @@ static const struct {
 		     { "journalctl", "--since=@", "--no-pager", "--quiet",
 		       "--output=short-iso-precise", "--priority=err" } },
 	/* HAProxy logs each request at priority info: leave these out. Its lines are picked from the
-	 * answer, since a search for them by name would pass a track script's `pgrep -f haproxy`. */
+	 * answer, since a search for them by name would pass a track script's `pgrep -f haproxy`.
+	 * The transports leave out the output of containers, which can be huge. */
 	[BALANCER] = { "journal-haproxy.log",
 		       "HAProxy's journal",
 		       false,
 		       { "journalctl", "--since=@", "--no-pager", "--quiet",
-			 "--output=short-iso-precise", "--priority=notice" } },
+			 "--output=short-iso-precise", "--priority=notice", "_TRANSPORT=syslog",
+			 "_TRANSPORT=stdout" } },
 	/* If it logs over UDP, as on RHEL, the journal has only its stderr, at priority info. */
 	[BALANCER_STDERR] = { "journal-haproxy-stderr.log",
 			      NULL,

@@ -334,7 +334,7 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
     for name in ("sbin", "default", "log"):
         os.mkdir(f"{folder}/{name}")
     echo = '#!/bin/sh\ncase "$*" in *Name*" ab") echo /db-bundle-docker-0 ;; *) echo "$*" ;; esac\n'
-    notices = "case $* in *notice | *stdout) printf '%s\\n' '12:00 a haproxy[1]: DOWN' '12:00 a sudo[2]: haproxy: x' '      a haproxy: y' ;; esac\n"
+    notices = "case $* in *stdout) printf '%s\\n' '12:00 a haproxy[1]: DOWN' '12:00 a sudo[2]: haproxy: x' '      a haproxy: y' ;; esac\n"
     files = {"sbin/sbd": echo, "sbin/docker": echo, "sbin/journalctl": f'{echo}{notices}echo "agent: password={SECRET}" | tee /dev/stderr\n',
              "default/sbd": 'SBD_DEVICE="/dev/lab-a;/dev/lab-b"\n', "private": "private\n"}
     for name, text in files.items():
@@ -358,8 +358,8 @@ def the_roles_check_devices_containers_and_logs_on_the_host(lab):
                   "--identifier=systemd-logind")
     assert journal.stdout.splitlines() == ["--since=@0 --no-pager --quiet --output=cat --identifier=corosync", "agent: password=******"], journal
     assert "agent: password=******" in journal.stderr and SECRET not in journal.stderr, journal
-    for search in ["--priority=notice"], ["--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout"]:
-        journal = run("read", "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise", *search)
+    for search in ["--priority=notice", "_TRANSPORT=syslog"], ["--grep=^.(WARNING|ALERT)"]:
+        journal = run("read", "journalctl", "--since=@0", "--no-pager", "--quiet", "--output=short-iso-precise", *search, "_TRANSPORT=stdout")
         assert journal.stdout == "12:00 a haproxy[1]: DOWN\n", journal
     linked = run("read", *LOG)
     assert (linked.returncode, linked.stdout) == (1, ""), linked

@@ -36,7 +36,8 @@ static void a_command_has_one_right_or_none(UNUSED void **state)
 		{ { JOURNAL, "--identifier=haproxy", "_TRANSPORT=stdout" }, RIGHTS_NONE },
 		{ { JOURNAL, "--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" }, RIGHTS_READ },
 		{ { JOURNAL, "_TRANSPORT=stdout" }, RIGHTS_NONE },
-		{ { JOURNAL, "--priority=notice" }, RIGHTS_READ },
+		{ { JOURNAL, "--priority=notice", "_TRANSPORT=syslog", "_TRANSPORT=stdout" },
+		  RIGHTS_READ },
 		{ { JOURNAL, "--priority=err" }, RIGHTS_NONE },
 		{ { JOURNAL }, RIGHTS_NONE },
 		{ { UNITS("--unit=corosync") }, RIGHTS_READ },
@@ -141,7 +142,7 @@ static void the_journal_comes_without_haproxys_requests(UNUSED void **state)
 static void a_search_of_all_programs_shows_only_haproxy(UNUSED void **state)
 {
 	static const char *const searches[][8] = {
-		{ JOURNAL, "--priority=notice" },
+		{ JOURNAL, "--priority=notice", "_TRANSPORT=syslog", "_TRANSPORT=stdout" },
 		{ JOURNAL, "--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" },
 		{ JOURNAL, "--grep=^.(WARNING|ALERT) _TRANSPORT=stdout" },
 	};

@@ -70,7 +70,8 @@ static const struct {
 	/* See rights_find_identifier(). */
 	{ RIGHTS_READ, "journalctl",
 	  "--since=@[0-9]+ --no-pager --quiet --output=short-iso-precise "
-	  "(--priority=notice|--grep=\\^\\.\\(WARNING\\|ALERT\\) _TRANSPORT=stdout)" },
+	  "(--priority=notice _TRANSPORT=syslog|--grep=\\^\\.\\(WARNING\\|ALERT\\)) "
+	  "_TRANSPORT=stdout" },
 	{ RIGHTS_READ, "tail", "-c 4194304 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "tail", "-c 16777216 -- /var/log/pacemaker/pacemaker\\.log" },
 	{ RIGHTS_READ, "journalctl",
