@@ -141,7 +141,7 @@ static void the_journal_comes_without_haproxys_requests(UNUSED void **state)
 
 static void a_search_of_all_programs_shows_only_haproxy(UNUSED void **state)
 {
-	static const char *const searches[][8] = {
+	static const char *const searches[][9] = {
 		{ JOURNAL, "--priority=notice", "_TRANSPORT=syslog", "_TRANSPORT=stdout" },
 		{ JOURNAL, "--grep=^.(WARNING|ALERT)", "_TRANSPORT=stdout" },
 		{ JOURNAL, "--grep=^.(WARNING|ALERT) _TRANSPORT=stdout" },
