@@ -50,6 +50,7 @@
 struct row {
 	char *cells[EVENTS_WIRE_COUNT]; /* never NULL */
 	int64_t at_ms;
+	int64_t began_ms; /* of its incident, which can be before its main event */
 	bool is_grave;
 	bool is_failed_stop;
 	struct event_incident incident; /* without a headline: the event is the main one of none */
@@ -151,6 +152,7 @@ static void earlier_events_read_note(struct rows *rows, const struct row *note)
 		num_i64(text, 0, INT64_MAX, &above->lasted_ms);
 	} else if (strcmp(kind, EVENTS_WIRE_HEADLINE) == 0) {
 		incident->headline = text;
+		clock_parse(note->cells[EVENTS_WIRE_TIME], NULL, &above->began_ms);
 		incident->reason = note->cells[EVENTS_WIRE_REASON];
 	} else if (incident->outage_count < EVENT_OUTAGES_MAX) {
 		incident->outages[incident->outage_count++] = text;
@@ -189,6 +191,7 @@ static void earlier_events_read_record(struct rows *rows, const struct csv_cells
 			first ? source
 			      : arena_printf(rows->arena, "%s, %s", rows->covered_by, source);
 	} else {
+		row.began_ms = row.at_ms;
 		VEC_PUSH(&rows->items, struct row, row);
 	}
 }
@@ -257,7 +260,7 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 		event_list_add(past, event_kind_for(kind),
 			       earlier_events_severity(row->cells[EVENTS_WIRE_SEVERITY]),
 			       strcmp(subject, "cluster") == 0 ? "" : subject, "%s", text);
-	event->wall_ms = row->at_ms;
+	event->wall_ms = part == EVENT_SUMMARY ? row->began_ms : row->at_ms;
 	event->part = part;
 	/* holter-events/1 names a server as HAProxy does. */
 	if (event->kind == EVENT_PROXY)

@@ -192,8 +192,9 @@ static void timeline_put_incident(struct grid *grid, const struct incidents *inc
 {
 	char text[LINE_SIZE];
 	char reason[LINE_SIZE];
+	char began[CLOCK_MOMENT_SIZE];
 	struct incident_missed missed;
-	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, NULL, NULL,
+	timeline_put_wire(grid, EVENTS_WIRE_HEADLINE, clock_moment(incident->from_ms, began), NULL,
 			  incident_headline(incidents, incident, text, sizeof(text)),
 			  incident_explanation(incidents, incident, reason, sizeof(reason)));
 	if (incident->to_ms != CLOCK_UNKNOWN) {

@@ -89,7 +89,7 @@ static void test_an_incident_is_listed_above_its_groups(void **state)
 		"2026-03-02T10:00:01.000Z,stop,warning,venus,shop,shop,shop ended,log,b,,50,b,shop "
 		"ended,,b,shop ended; shop down for 3s,\n"
 		",ended,,,,,3500,,,,,,,,,,\n"
-		",headline,,,,,shop ended,,,,,,,,,,\"disk: full, again\"\n"
+		"2026-03-02T09:59:58.000Z,headline,,,,,shop ended,,,,,,,,,,\"disk: full, again\"\n"
 		",outage,,,,,\"a, b for 3 s\",,,,,,,,,,\n"
 		",outage,,,,,2 others,,,,,,,,,,\n"
 		"2026-03-02T10:00:02.000Z,start,ok,mars,shop,shop,shop started,log,c,b,50,b,,,b,,\n"
@@ -111,6 +111,8 @@ static void test_an_incident_is_listed_above_its_groups(void **state)
 	assert_string_equal(parts.outages[0], "a, b for 3 s");
 	assert_string_equal(parts.outages[1], "2 others");
 	assert_int_equal(events_newest(events, 1)->lasted_ms, 3500);
+	assert_int_equal(events_newest(events, 2)->wall_ms - events_newest(events, 1)->wall_ms,
+			 2000);
 	assert_int_equal(events_newest(events, 0)->outage_count, 0);
 	assert_event(events, 2, "shop failed", EVENT_BELOW);
 	assert_event(events, 3, "shop started", EVENT_BELOW);

@@ -13,7 +13,7 @@
  *
  * Below the main event of an incident,
  *
- *   kind EVENTS_WIRE_HEADLINE  `text` is what happened, and `reason` why
+ *   kind EVENTS_WIRE_HEADLINE  `text` is what happened, `reason` why, and `time` when it began
  *   kind EVENTS_WIRE_ENDED     if it has ended; `text` is how long it lasted, in milliseconds
  *   kind EVENTS_WIRE_OUTAGE    one for each item of the list of outages, which is `text`
  *
