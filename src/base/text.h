@@ -23,6 +23,12 @@ static inline bool text_is_empty(const char *text)
 	return text == NULL || text[0] == '\0';
 }
 
+/* Returns `text`, or `otherwise` if it is NULL or "". */
+static inline const char *text_if_empty(const char *text, const char *otherwise)
+{
+	return text_is_empty(text) ? otherwise : text;
+}
+
 /* The ending of a regular noun that follows this number. */
 static inline const char *text_plural(int64_t count)
 {

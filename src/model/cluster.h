@@ -375,6 +375,12 @@ size_t cluster_resource_first(const struct cluster *cluster, const char *id);
 size_t cluster_history_first(const struct cluster *cluster, size_t resource);
 size_t cluster_history_next(const struct cluster *cluster, size_t history);
 
+/* NULL if the CIB has not been read. `cluster` may be NULL. */
+static inline const struct cib *cluster_cib(const struct cluster *cluster)
+{
+	return cluster == NULL ? NULL : cluster->cib;
+}
+
 /* The node with exactly this name or alias, or NULL. `name` may be NULL. */
 const struct cluster_node *cluster_node_find(const struct cluster *cluster, const char *name);
 

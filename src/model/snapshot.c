@@ -52,6 +52,8 @@ struct section *section_new(enum section_kind kind, struct arena *arena)
 
 struct section *section_ref(struct section *section)
 {
+	if (section == NULL)
+		return NULL;
 	assert(section->refs > 0);
 	section->refs++;
 	return section;

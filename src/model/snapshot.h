@@ -116,7 +116,7 @@ struct section {
 
 /* A new section with one reference. Takes the arena. The caller sets the rest. */
 struct section *section_new(enum section_kind kind, struct arena *arena);
-struct section *section_ref(struct section *section);
+struct section *section_ref(struct section *section); /* NULL stays NULL */
 void section_unref(struct section *section); /* NULL is fine */
 
 /* Adds a note, before the section is published. */

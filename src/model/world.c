@@ -8,6 +8,11 @@
 #include "model/live_incident.h"
 #include "model/problem.h"
 
+const struct path *world_path(const struct world_cluster *wc)
+{
+	return wc->problems == NULL ? NULL : wc->problems->path;
+}
+
 bool world_turns_critical(const struct world_moment *moments, size_t at)
 {
 	return moments[at].severity == SEVERITY_CRITICAL &&

@@ -156,3 +156,15 @@ struct outcome {
 	bool unproven; /* the gate refused the hosts that responded; nothing has run */
 	char stderr_text[OUTCOME_STDERR_SIZE]; /* the first of it, as it came */
 };
+
+/* Whether a command ran to its end, and exited with status 0. */
+static inline bool outcome_succeeded(const struct outcome *outcome)
+{
+	return outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
+}
+
+/* Why the transport failed, or else the command's standard error. May be "". */
+static inline const char *outcome_complaint(const struct outcome *outcome)
+{
+	return outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text;
+}

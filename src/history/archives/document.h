@@ -43,6 +43,17 @@ enum saved_form {
 	SAVED_FORM_COUNT
 };
 
+static inline bool saved_form_is_log(enum saved_form form)
+{
+	return form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG;
+}
+
+/* With or without a status. */
+static inline bool saved_form_has_cib(enum saved_form form)
+{
+	return form == SAVED_CIB || form == SAVED_CONFIGURATION;
+}
+
 struct saved_document {
 	int64_t at_ms; /* wall clock of the writer; CLOCK_UNKNOWN: the document has no time */
 	int64_t moved_ms; /* the correction for clock steps in `at_ms`, which its text lacks */
