@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/text.h"
 
 #define ARENA_SMALL_BLOCK   ((size_t)256)
 #define ARENA_FIRST_BLOCK   ((size_t)4 * 1024)
@@ -170,6 +171,19 @@ char *arena_printf(struct arena *arena, const char *fmt, ...)
 	vsnprintf(s, (size_t)len + 1, fmt, args);
 	va_end(args);
 	return s;
+}
+
+const char *arena_prefixed(struct arena *arena, const char *prefix, const char *text)
+{
+	return text == NULL ? "" : arena_printf(arena, "%s%s", prefix, text);
+}
+
+const char *arena_join(struct arena *arena, const char *list, const char *separator,
+		       const char *item)
+{
+	if (text_is_empty(list))
+		return arena_strdup(arena, item);
+	return arena_printf(arena, "%s%s%s", list, separator, item);
 }
 
 char *arena_take(struct arena *arena, struct bytes *text)

@@ -38,6 +38,13 @@ char *arena_strndup(struct arena *arena, const char *s, size_t len);
 /* A formatted string. */
 char *arena_printf(struct arena *arena, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
+/* `prefix` and `text`, or "" if `text` is NULL: for an optional part of a sentence. */
+const char *arena_prefixed(struct arena *arena, const char *prefix, const char *text);
+
+/* `list` with one more item. There is no separator if the list is NULL or empty. */
+const char *arena_join(struct arena *arena, const char *list, const char *separator,
+		       const char *item);
+
 /* A string that was made piece by piece, whose bytes are given back. "" for none. */
 char *arena_take(struct arena *arena, struct bytes *text);
 

@@ -70,6 +70,8 @@ bool host_is_loopback(const char *host)
 
 bool host_is_same(const char *a, const char *b)
 {
+	if (a == NULL)
+		return false;
 	while (*a != '\0' && *a != '.' &&
 	       tolower((unsigned char)*a) == tolower((unsigned char)*b)) {
 		a++;

@@ -30,5 +30,6 @@ bool host_is_loopback(const char *host);
 /* The host without its user. */
 const char *host_name(const char *host);
 
-/* Whether two names are of one host, which may call itself by its name with the domain, and others without it. */
+/* Whether two names are of one host, which may call itself by its name with the domain, and others without it.
+ * `a` may be NULL, which is no host. */
 bool host_is_same(const char *a, const char *b);

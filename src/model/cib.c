@@ -67,6 +67,21 @@ const char *cib_value(const struct cib_pairs *pairs, const char *name)
 	return pair == NULL || pair->conditional || pair->masked ? NULL : pair->value;
 }
 
+const char *cib_parameter(const struct cib_resource *r, const char *name)
+{
+	return r == NULL ? NULL : cib_value(&r->parameters, name);
+}
+
+const char *cib_meta(const struct cib_resource *r, const char *name)
+{
+	return r == NULL ? NULL : cib_value(&r->meta, name);
+}
+
+const char *cib_property(const struct cib *cib, const char *name)
+{
+	return cib == NULL ? NULL : cib_value(&cib->properties, name);
+}
+
 bool cib_is_setting(const struct cib_resource *r, const char *name)
 {
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -140,8 +155,13 @@ bool cib_is_mandatory(const char *kind)
 
 const struct cib_resource *cib_resource_find(const struct cib *cib, const char *id)
 {
-	size_t at = map_get(&cib->resource_ids, id);
+	size_t at = cib == NULL ? MAP_NONE : map_get(&cib->resource_ids, id);
 	return at == MAP_NONE ? NULL : &cib->resources[at];
+}
+
+const struct cib_resource *cib_parent(const struct cib *cib, const struct cib_resource *r)
+{
+	return r->parent < 0 ? NULL : &cib->resources[r->parent];
 }
 
 const struct cib_resource *cib_top(const struct cib *cib, const struct cib_resource *r)
@@ -292,7 +312,8 @@ const char *cib_meta_around(const struct cib *cib, const struct cib_resource *r,
 
 bool cib_is_fencing(const struct cib_resource *resource)
 {
-	return resource->kind == CIB_PRIMITIVE && same_text(resource->class_name, "stonith");
+	return resource != NULL && resource->kind == CIB_PRIMITIVE &&
+	       same_text(resource->class_name, "stonith");
 }
 
 /* How Pacemaker splits a list of hosts, and a map of hosts to ports ("n1:1,2;n2:3"). */

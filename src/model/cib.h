@@ -301,6 +301,12 @@ const struct cib_pair *cib_pair_find(const struct cib_pairs *pairs, const char *
 /* The value that a name has, or NULL: it has none, a rule decides, or it was masked. */
 const char *cib_value(const struct cib_pairs *pairs, const char *name);
 
+/* The same for a resource's parameter or meta attribute, and for a cluster property. `r` and `cib`
+ * may be NULL. */
+const char *cib_parameter(const struct cib_resource *r, const char *name);
+const char *cib_meta(const struct cib_resource *r, const char *name);
+const char *cib_property(const struct cib *cib, const char *name);
+
 /* The value that is written where the pairs are, and is neither inherited nor under a rule; CIB_MASK where masked. Or NULL. */
 const char *cib_own_value(const struct cib_pairs *pairs, const char *name);
 
@@ -334,8 +340,11 @@ size_t cib_promoted_max(const struct cib_resource *r);
 /* Whether an order must be kept, by its kind or by the score that it has in old CIBs. NULL is fine. */
 bool cib_is_mandatory(const char *kind);
 
-/* The resource of an id, or NULL. `id` may be NULL. */
+/* The resource of an id, or NULL. `cib` and `id` may be NULL. */
 const struct cib_resource *cib_resource_find(const struct cib *cib, const char *id);
+
+/* The resource that directly contains `r`, or NULL. */
+const struct cib_resource *cib_parent(const struct cib *cib, const struct cib_resource *r);
 
 /* The outermost resource around `r`, or `r` itself. */
 const struct cib_resource *cib_top(const struct cib *cib, const struct cib_resource *r);
@@ -389,7 +398,7 @@ const struct cib_resource *cib_meta_set_on(const struct cib *cib, const struct c
  * around it, or the default; or NULL. */
 const char *cib_meta_around(const struct cib *cib, const struct cib_resource *r, const char *name);
 
-/* True where a fencing device is configured here. */
+/* Whether a resource, which may be NULL, is a fencing device. */
 bool cib_is_fencing(const struct cib_resource *resource);
 
 /* Whether a device says that it can fence a node, as "Pacemaker Explained" has it of pcmk_host_check.

@@ -56,6 +56,17 @@ const struct cluster_node *cluster_node_find(const struct cluster *cluster, cons
 	return node == MAP_NONE ? NULL : &cluster->nodes[node];
 }
 
+const struct pcmk_node *cluster_pacemaker_node(const struct cluster *cluster, const char *name)
+{
+	const struct cluster_node *node = cluster_node_find(cluster, name);
+	return node == NULL ? NULL : node->pcmk;
+}
+
+const char *cluster_node_name(const struct cluster *cluster, size_t node)
+{
+	return node == CLUSTER_NONE ? NULL : cluster->nodes[node].name;
+}
+
 const char *cluster_resolve_alias(const struct cluster *cluster, const char *word)
 {
 	const struct cluster_node *node = cluster_node_find(cluster, word);

@@ -384,6 +384,12 @@ static inline const struct cib *cluster_cib(const struct cluster *cluster)
 /* The node with exactly this name or alias, or NULL. `name` may be NULL. */
 const struct cluster_node *cluster_node_find(const struct cluster *cluster, const char *name);
 
+/* What Pacemaker reports of that node; NULL if it knows none. */
+const struct pcmk_node *cluster_pacemaker_node(const struct cluster *cluster, const char *name);
+
+/* The name of the node at this index; NULL for CLUSTER_NONE. */
+const char *cluster_node_name(const struct cluster *cluster, size_t node);
+
 /* The name of the node that has this alias. Any other word is returned as it is. */
 const char *cluster_resolve_alias(const struct cluster *cluster, const char *word);
 

@@ -304,6 +304,11 @@ void hap_finder_done(struct hap_finder *finder);
 /* Whether this is the name of a server's row: "web/node1". */
 bool hap_is_called(const struct hap_row *row, const char *name);
 
+static inline bool haproxy_is_maint_or_drain(const struct hap_row *row)
+{
+	return row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN;
+}
+
 /* Whether a server is up (or nobody checks it) and has a weight: of weight 0 it gets only clients that are bound to it. */
 static inline bool hap_gets_clients(const struct hap_row *row)
 {

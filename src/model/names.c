@@ -119,6 +119,23 @@ bool address_host(const char *text, char *host, size_t size)
 	return true;
 }
 
+bool names_routable_key(const char *text, char key[static ADDRESS_KEY_SIZE])
+{
+	return address_key(text, key) && !address_key_is_local(key);
+}
+
+bool names_host_key(const char *text, char key[static ADDRESS_KEY_SIZE])
+{
+	char host[NAMES_MAX];
+	return address_host(text, host, sizeof(host)) && address_key(host, key);
+}
+
+bool names_is_local_host(const char *text)
+{
+	char key[ADDRESS_KEY_SIZE];
+	return names_host_key(text, key) && address_key_is_local(key);
+}
+
 size_t name_base_len(const char *id)
 {
 	size_t len = strlen(id);
@@ -174,6 +191,8 @@ static uint64_t lower(uint64_t word)
 
 size_t name_fold(const char *name, char folded[static NAMES_MAX])
 {
+	if (name == NULL)
+		return 0;
 	size_t len = strnlen(name, NAMES_MAX);
 	if (len == NAMES_MAX)
 		return 0;

@@ -25,6 +25,15 @@ bool address_key(const char *text, char key[static ADDRESS_KEY_SIZE]);
 /* True for the key of an address that every host has: loopback, unspecified, link-local. */
 bool address_key_is_local(const char *key);
 
+/* As address_key(), but also false for an address that every host has. */
+bool names_routable_key(const char *text, char key[static ADDRESS_KEY_SIZE]);
+
+/* The address_key() of the address_host() of a text. */
+bool names_host_key(const char *text, char key[static ADDRESS_KEY_SIZE]);
+
+/* Whether the address_host() of a text is an address that every host has. */
+bool names_is_local_host(const char *text);
+
 /* Whether two IP addresses of one family agree in their first `bits`. */
 bool names_share_subnet(const char *a, const char *b, size_t bits);
 
@@ -48,7 +57,7 @@ bool name_is_of(const char *id, const char *resource);
  * NULL. */
 size_t name_find_instance(const struct map *ids, const char *id);
 
-/* Writes the name with small letters for ASCII's capitals, and returns its length; 0 where it is empty or too long. */
+/* Writes the name with small letters for ASCII's capitals, and returns its length; 0 where it is NULL, empty or too long. */
 size_t name_fold(const char *name, char folded[static NAMES_MAX]);
 
 /* Hosts by name. Zero-initialise it; its keys live in the arena of the caller. */

@@ -448,6 +448,11 @@ bool value_true(const char *s)
 	return value_tri(s) == TRI_TRUE;
 }
 
+bool pacemaker_value_is_off(const char *s)
+{
+	return s != NULL && !value_true(s);
+}
+
 /* Reads digits, at most up to LARGEST. Returns where they end. */
 static const char *digits(const char *s, int64_t *out)
 {

@@ -305,6 +305,38 @@ static inline bool pacemaker_node_is_unclean(const struct pcmk_node *node)
 	return node != NULL && node->unclean == TRI_TRUE;
 }
 
+/* Online, and no longer pending. */
+static inline bool pacemaker_node_has_joined(const struct pcmk_node *node)
+{
+	return pacemaker_node_is_online(node) && node->pending != TRI_TRUE;
+}
+
+/* Online, and not about to be fenced. */
+static inline bool pacemaker_node_is_working(const struct pcmk_node *node)
+{
+	return pacemaker_node_is_online(node) && node->unclean != TRI_TRUE;
+}
+
+/* A clone or a bundle. */
+static inline bool pacemaker_has_instances(enum pcmk_kind kind)
+{
+	return kind == PCMK_CLONE || kind == PCMK_BUNDLE;
+}
+
+/* The first node that a resource is on, or NULL. */
+static inline const char *pacemaker_first_node(const struct pcmk_resource *r)
+{
+	return r->node_count == 0 ? NULL : r->nodes[0];
+}
+
+/* The outermost resource around resource `i`, or `i` itself. */
+static inline size_t pacemaker_top(const struct pacemaker *pacemaker, size_t i)
+{
+	while (pacemaker->resources[i].parent >= 0)
+		i = (size_t)pacemaker->resources[i].parent;
+	return i;
+}
+
 /* True for a leaf that is placed on nodes by itself (PCMK_PRIMITIVE). */
 static inline int pcmk_is_leaf(const struct pcmk_resource *r)
 {
@@ -464,6 +496,9 @@ enum pcmk_requirement pacemaker_requirement_of(const struct pcmk_requirement_fac
 /* true, on, yes, y, 1 and their opposites, in any case; else TRI_UNKNOWN. */
 int8_t value_tri(const char *s);
 bool value_true(const char *s);
+
+/* For a setting that is on by default: whether it is set, and to anything but true. */
+bool pacemaker_value_is_off(const char *s);
 
 /* The digits at the begin; `other` where there are none. */
 int64_t value_int(const char *s, int64_t other);

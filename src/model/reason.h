@@ -99,6 +99,12 @@ struct reason {
 	bool is_of_checker; /* `unit` serves a separate health check port, and no clients */
 };
 
+/* REASON_UNKNOWN for NULL. */
+static inline enum reason_kind reason_kind_of(const struct reason *reason)
+{
+	return reason == NULL ? REASON_UNKNOWN : reason->kind;
+}
+
 const char *reason_kind_word(enum reason_kind kind);
 const char *reason_suspect_word(enum reason_suspect suspect);
 enum reason_kind reason_of_suspect(enum reason_suspect suspect);

@@ -83,6 +83,11 @@ bool visibility_is_current(const struct snapshot_source *source)
 	return source->status.state == FETCH_OK;
 }
 
+bool visibility_has_current_data(const struct snapshot_source *source)
+{
+	return source != NULL && source->section != NULL && visibility_is_current(source);
+}
+
 bool visibility_was_ever_seen(const struct snapshot_source *source)
 {
 	return source->section != NULL;

@@ -42,6 +42,9 @@ bool visibility_is_stale(const struct snapshot_source *source);
 /* Whether it is seen, and its data is of the present. */
 bool visibility_is_current(const struct snapshot_source *source);
 
+/* The same if it also has a section. `source` may be NULL. */
+bool visibility_has_current_data(const struct snapshot_source *source);
+
 /* Whether it has data, however old. */
 bool visibility_was_ever_seen(const struct snapshot_source *source);
 

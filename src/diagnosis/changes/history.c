@@ -687,6 +687,8 @@ static void history_rows_sweep(struct observation *o)
 const struct history_row *history_proxy(const struct history *history,
 					const struct cluster *cluster, size_t index)
 {
+	if (history == NULL)
+		return NULL;
 	if (index < history->proxy_count && history->indexed == cluster->snapshot &&
 	    history->indexed != NULL)
 		return history->by_proxy[index];

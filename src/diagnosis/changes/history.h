@@ -224,7 +224,7 @@ bool history_was_notice(const struct history *history, const char *code, const c
 bool history_was_reported(const struct history *history, const char *code, const char *subject);
 
 /* The history of cluster->proxies[index], or NULL. Fast for the cluster that was observed last; otherwise the row is looked
- * up by its name, as for the cluster on the screen while the next one is being observed. */
+ * up by its name, as for the cluster on the screen while the next one is being observed. `history` may be NULL. */
 const struct history_row *history_proxy(const struct history *history,
 					const struct cluster *cluster, size_t index);
 

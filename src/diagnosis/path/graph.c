@@ -371,7 +371,7 @@ bool path_is_intended(const struct path *path, uint32_t hop)
 
 const char *path_node_name(const struct path *path, uint32_t hop)
 {
-	const uint32_t node = path_hop(path, hop)->node;
+	const uint32_t node = hop == PATH_NONE ? PATH_NONE : path_hop(path, hop)->node;
 	return node == PATH_NONE ? NULL : path->cluster->nodes[node].name;
 }
 

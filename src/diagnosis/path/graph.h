@@ -299,6 +299,18 @@ static inline bool path_has_fault(const struct path *path, uint32_t hop, enum ho
 	return hop != PATH_NONE && path_hop(path, hop)->fault == fault;
 }
 
+/* False for PATH_NONE. */
+static inline bool path_is_down(const struct path *path, uint32_t hop)
+{
+	return hop != PATH_NONE && path_hop(path, hop)->state == HOP_DOWN;
+}
+
+/* Whether a hop is down, and that is not only inferred. */
+static inline bool path_is_surely_down(const struct hop *hop)
+{
+	return hop->state == HOP_DOWN && !hop->probable;
+}
+
 /* NULL for PATH_NONE. */
 static inline const struct path_link *path_link_at(const struct path *path, uint32_t link)
 {
@@ -369,7 +381,7 @@ bool path_is_observed_down(const struct path *path, uint32_t hop);
 /* Whether an operator has caused the state of a hop, or it is so by design. */
 bool path_is_intended(const struct path *path, uint32_t hop);
 
-/* The name of a hop's node, or NULL. */
+/* The name of a hop's node, or NULL, also for PATH_NONE. */
 const char *path_node_name(const struct path *path, uint32_t hop);
 
 /* The fault of a hop as a statement: "HAProxy is not responding on node3". */

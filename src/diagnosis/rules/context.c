@@ -201,7 +201,8 @@ int64_t rules_seen_ms(const struct rule_context *ctx, const char *subject)
 
 bool rules_was_reported(const struct rule_context *ctx, enum problem_code code, const char *subject)
 {
-	return history_was_reported(ctx->history, problem_code_name(code), subject);
+	return ctx->history != NULL &&
+	       history_was_reported(ctx->history, problem_code_name(code), subject);
 }
 
 const struct cib *rules_cib(const struct rule_context *ctx)

@@ -253,7 +253,7 @@ const struct cib *rules_cib(const struct rule_context *ctx);
 /* When a problem began, according to the history; or CLOCK_UNKNOWN. */
 int64_t rules_since_ms(const struct rule_context *ctx, enum problem_code code, const char *subject);
 
-/* When the current rule first had this finding, and whether the last run reported a problem. Both need a history. */
+/* When the current rule first had this finding, and whether the last run reported a problem. The first needs a history. */
 int64_t rules_seen_ms(const struct rule_context *ctx, const char *subject);
 bool rules_was_reported(const struct rule_context *ctx, enum problem_code code,
 			const char *subject);

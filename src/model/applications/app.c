@@ -169,6 +169,12 @@ bool app_has_run_for(const struct app *a, const struct app_node *n, int64_t ms)
 	return n->since_ms < 0 || a->now_ms < 0 || a->now_ms - n->since_ms >= ms;
 }
 
+enum application_copy app_after_grace(const struct app *a, const struct app_node *n, int64_t ms,
+				      enum application_copy copy)
+{
+	return app_has_run_for(a, n, ms) ? copy : COPY_BUSY;
+}
+
 bool app_has_followed_for(const struct app *a, const struct app_node *n, int64_t ms)
 {
 	const struct app_node *leader = app_leader(a);

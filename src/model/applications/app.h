@@ -186,6 +186,10 @@ bool app_is_listed(const char *list, const char *node);
 /* Whether the instance has run for so long that a missing report is a fault. */
 bool app_has_run_for(const struct app *a, const struct app_node *n, int64_t ms);
 
+/* COPY_BUSY until the instance has run for that long, and then `copy`. */
+enum application_copy app_after_grace(const struct app *a, const struct app_node *n, int64_t ms,
+				      enum application_copy copy);
+
 /* The same for a standby and its leader: a state that lasts longer was not caused by the start of either. */
 bool app_has_followed_for(const struct app *a, const struct app_node *n, int64_t ms);
 

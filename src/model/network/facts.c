@@ -141,6 +141,8 @@ const char *facts_process_word(enum network_process process)
 bool facts_read_endpoint(const char *text, struct arena *arena, struct network_endpoint *out)
 {
 	char key[ADDRESS_KEY_SIZE];
+	if (text == NULL)
+		return false;
 	if (text_has_prefix_of("ip@|ipv4@|ipv6@|tcp@|tcp4@|tcp6@", text))
 		text = strchr(text, '@') + 1;
 	const char *colon = strrchr(text, ':');

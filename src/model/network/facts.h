@@ -431,7 +431,7 @@ bool facts_read(const char *text, size_t len, struct arena *arena, struct networ
 		struct error *err);
 
 /* Parses "10.0.0.1:80", "[::1]:80", ":::80", "*:80" or ":80", with a prefix such as "ipv4@"; of a port range, its first port. False for
- * anything else, such as a path or a host name. */
+ * anything else, such as a path, a host name or NULL. */
 bool facts_read_endpoint(const char *text, struct arena *arena, struct network_endpoint *out);
 
 /* Whether two texts are the same IP address. NULL is none. */

@@ -850,6 +850,8 @@ static int64_t network_reached_ms(const struct network_host *host)
 
 bool network_is_haproxy_down(const struct network_host *host)
 {
+	if (host == NULL)
+		return false;
 	if (host->facts->haproxy == PROCESS_SUSPENDED)
 		return true;
 	if (host->haproxy == NULL || host->facts->is_haproxy_unused ||

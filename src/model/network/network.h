@@ -163,7 +163,7 @@ const struct network_proxy *network_find_proxy(const struct cluster *cluster, co
 					       const char *name);
 
 /* Whether the HAProxy of a host is known not to serve: its process is stopped or suspended, or its socket fails although the host
- * responds. */
+ * responds. False for NULL. */
 bool network_is_haproxy_down(const struct network_host *host);
 
 /* Whether clients get through a member of a VIP. */
