@@ -45,7 +45,7 @@ class LargeOutage(test_serve.Service):
                 sources = self.balancer(count, 2, 2)
                 self.assertRegex(run("check", *sources).stdout, rf"^CLUSTER CRITICAL: {headline(count)}; [^;]* \|.* 'problems_critical'=1;")
                 ticket = run("status", "--format=markdown", *sources).stdout
-                self.assertIn(f"# CRITICAL: {headline(count)}; {count} of {count} services down", ticket.split("\n")[0])
+                self.assertRegex(ticket, rf"^# CRITICAL: {headline(count)} \(for \d+s\); {count} of {count} services down")
                 self.assertIn("**Next:** `nc -zvw3 10.1.0.1 80`", ticket)
                 self.assertIn(f"{count} of {count} services down", run("status", "--format=html", *sources).stdout)
                 self.assertEqual(self.subjects(sources, "backend-down"), [f"app{i:05}" for i in range(count)])

@@ -50,6 +50,8 @@ defaults
 # check tells, with the words that matter; None: all is ordinary.
 Situation = namedtuple("Situation", "proxies servers requests at_once says process", defaults=("",))
 
+# The words depend on whether a session times out between two of the check's own polls.
+HANGING = r"CRITICAL: web: \d+ of \d+ connections (unanswered|of the last \d+s are still open).*\(answers-stopped\)"
 WEB = "listen web\n    bind 127.0.0.1:{0}\n    "
 SITUATIONS = {
     "queue-timeout": Situation(
@@ -366,7 +368,7 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         with listeners(port):
             self.wait_for_timeouts()
             look = self.watch(self.as_port(25))
-            self.assertRegex(self.check(self.as_port(25)), r"CRITICAL: web: \d+ of \d+ connections unanswered")
+            self.assertRegex(self.check(self.as_port(25)), HANGING)
             wait_until(lambda: look()["state"] == "critical", "the outage")
             self.servers[0].kind = "greets"
             wait_until(lambda: look()["state"] == "ok", "the recovery")
@@ -379,7 +381,7 @@ print(talk.makefile().read().replace(":{self.servers[0].server_address[1]},", ":
         with listeners(port):
             self.wait_for_timeouts()
             for _ in range(2):
-                self.assertRegex(self.check(source), r"CRITICAL: web: \d+ of \d+ connections unanswered")
+                self.assertRegex(self.check(source), HANGING)
 
     def test_silent_sessions_of_an_unknown_protocol_may_be_spare_connections(self):
         port = self.start_greeter()
