@@ -15,6 +15,10 @@
 
 #define IP    "ocf:heartbeat:IPaddr2"
 #define DUMMY "ocf:pacemaker:Dummy"
+#define IP_XML \
+	"<primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'>" \
+	"<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.1'/>" \
+	"</instance_attributes></primitive>"
 
 /* A cluster, the durations that are known, and the actions that its scheduler plans. */
 struct scene {
@@ -131,10 +135,7 @@ static void an_address_answers_until_its_stop_has_ended(void **state)
 	struct scene s;
 	scene_begin(&s);
 	run_on(&s, NULL, "ip", IP, PCMK_ROLE_STARTED, "n1");
-	builder_cib(s.builder,
-		    "<resources><primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'>"
-		    "<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.1'/>"
-		    "</instance_attributes></primitive></resources>");
+	builder_cib(s.builder, "<resources>" IP_XML "</resources>");
 	took(&s, "ip", IP, WORK_STOP, 10000);
 	took(&s, "ip", IP, WORK_START, 2000);
 	act(&s, WORK_STOP, "ip", IP, "n1", -1, -1);
@@ -344,6 +345,7 @@ struct reading {
 };
 
 static const char *relayed; /* the mode of a busy backend, or NULL */
+static bool has_address = true; /* else the group is no service of the path */
 
 static struct built built_like(const struct reading *reading)
 {
@@ -359,6 +361,8 @@ static struct built built_like(const struct reading *reading)
 	builder_operation(s.builder, history, "start", 5, 0)->exec_ms = 60000;
 	if (reading->start_ms > 0)
 		builder_operation(s.builder, history, "start", 9, 0)->exec_ms = reading->start_ms;
+	if (has_address)
+		builder_cib(s.builder, "<resources><group id='web'>" IP_XML "</group></resources>");
 	builder_haproxy(s.builder, "lb");
 	if (relayed != NULL) {
 		struct hap_row *row = builder_row(s.builder, HAP_BACKEND, "imap", "BACKEND", "UP");
@@ -473,6 +477,27 @@ static void an_interruption_is_measured(void **state)
 	down_ms[0] = down_ms[1] = unnoticed_ms = 0;
 }
 
+static void a_resource_that_no_service_needs_is_timed_by_its_roles(void **state)
+{
+	struct reading moves[] = {
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n1", 1000, 0, 7, 4 },
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STOPPING, "n1", 2000, 0, 7, 4 },
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTING, "n2", 2010, 0, 7, 4 },
+		{ PCMK_ROLE_STARTED, PCMK_ROLE_STARTED, "n2", 5000, 0, 7, 4 },
+	};
+	const struct interruption web = { .service = "web",
+					  .span = { 1, 4000, 9000 },
+					  .known = true };
+	/* A service has only the outages of its card. */
+	assert_string_equal(measure(moves, 4, &web), "nothing");
+	has_address = false;
+	assert_string_equal(measure(moves, 3, &web), "web is still down");
+	assert_string_equal(measure(moves, 4, &web), "web was down for 3s (expected 4s)");
+	moves[3].at_ms = 2020;
+	assert_string_equal(measure(moves, 4, &web), "nothing");
+	has_address = true;
+}
+
 /* After a cleanup, Pacemaker calls a resource stopped until it has probed it again, even if the
  * node has a history, as n2 does. */
 static void a_probe_after_a_cleanup_is_no_interruption(void **state)
@@ -580,10 +605,7 @@ static void an_address_with_frontends_leads_to_haproxy(void **state)
 	struct scene s;
 	scene_begin(&s);
 	run_on(&s, NULL, "ip", IP, PCMK_ROLE_STARTED, "n1");
-	builder_cib(s.builder,
-		    "<resources><primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'>"
-		    "<instance_attributes id='a'><nvpair id='b' name='ip' value='192.0.2.1'/>"
-		    "</instance_attributes></primitive></resources>");
+	builder_cib(s.builder, "<resources>" IP_XML "</resources>");
 	builder_haproxy(s.builder, "lb");
 	for (size_t i = 0; i < ARRAY_SIZE(bound); i++)
 		builder_row(s.builder, HAP_LISTENER, bound[i][0], bound[i][1], "OPEN")
@@ -609,6 +631,7 @@ int main(void)
 		cmocka_unit_test(an_action_after_one_of_unknown_length_has_no_time),
 		cmocka_unit_test(a_resource_that_stops_for_good_comes_first),
 		cmocka_unit_test(an_interruption_is_measured),
+		cmocka_unit_test(a_resource_that_no_service_needs_is_timed_by_its_roles),
 		cmocka_unit_test(a_probe_after_a_cleanup_is_no_interruption),
 		cmocka_unit_test(requests_that_fail_in_haproxy_are_counted),
 		cmocka_unit_test(a_time_is_learnt_from_the_newest),

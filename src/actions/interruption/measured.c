@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Sums up the live outages that fall within an action, compares them with its preview, and tells
- * which resources it has left down. */
+/* Sums up the outages that fall within an action, compares them with its preview, and tells which
+ * resources it has left down. */
 
 #include "actions/interruption/measured.h"
 
@@ -22,6 +22,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/incidents/levels.h"
+#include "diagnosis/path/graph.h"
 #include "diagnosis/wording/tcp_services.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
@@ -33,12 +34,17 @@
 /* The text mentions a time that is outside of the expected range by more than this. */
 #define FAR_MS 1000
 
+/* Pacemaker's status can lose a resource for a moment, as when a new DC does not know a node yet. */
+#define FLICKER_MS 50
+
 /* What the roles of its resources have shown of a service. */
 enum watched_state { WATCHED_UP, WATCHED_DOWN, WATCHED_BACK, WATCHED_DOWN_AGAIN };
 
 struct watched_service {
 	const char *location; /* where it served last; NULL: it has not served yet */
 	enum watched_state state;
+	struct downtime_edge stopped; /* for the last time */
+	bool is_on_path; /* a service of the path needs it, and so has its outages */
 };
 
 /* The outages of a service that have ended. */
@@ -56,6 +62,7 @@ struct measured {
 	struct map earlier; /* operations that are older than the action: "vip n1 start 12" */
 	struct map had_failed; /* the services that had an outage when it began */
 	int64_t begun_ms; /* wall clock */
+	int64_t looked_ms; /* wall clock: the last reading */
 	int64_t taken_ms; /* wall clock: the outages that had ended by then are in `seen` */
 	int64_t counted; /* look.failed_total at the last reading */
 	int64_t failed; /* failed requests since the start */
@@ -190,31 +197,6 @@ static const char **measured_find_servers(const struct measured *w, const struct
 	return nodes;
 }
 
-static void measured_follow_roles(struct measured *w, const struct cluster *cluster)
-{
-	/* By the state, and by whether it serves now. */
-	static const enum watched_state next[][2] = {
-		[WATCHED_UP] = { WATCHED_DOWN, WATCHED_UP },
-		[WATCHED_DOWN] = { WATCHED_DOWN, WATCHED_BACK },
-		[WATCHED_BACK] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
-		[WATCHED_DOWN_AGAIN] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
-	};
-	struct arena *arena = arena_new();
-	const char **nodes = measured_find_servers(w, cluster, arena);
-	for (size_t i = 0; i < w->services.services.count; i++) {
-		struct watched_service *watched = &w->watched[i];
-		/* A service that has not served yet is not interrupted. */
-		if (nodes[i] == NULL &&
-		    (watched->location == NULL ||
-		     (w->reprobes && !measured_has_stopped(w, cluster, i, watched->location))))
-			continue;
-		if (nodes[i] != NULL && !same_text(nodes[i], watched->location))
-			watched->location = arena_strdup(w->arena, nodes[i]);
-		watched->state = next[watched->state][nodes[i] != NULL];
-	}
-	arena_free(arena);
-}
-
 static int measured_longest_first(const void *a, const void *b)
 {
 	const struct seen_service *x = a;
@@ -241,6 +223,54 @@ static void measured_add_outage(struct measured *w, const char *name, struct dow
 		seen->total.likely_ms += o->ended.to_ms - o->began.to_ms;
 		seen->total.most_ms += o->ended.to_ms - o->began.from_ms;
 	}
+}
+
+static bool measured_is_down(const struct watched_service *watched)
+{
+	return watched->state == WATCHED_DOWN || watched->state == WATCHED_DOWN_AGAIN;
+}
+
+/* `seen` is when whatever this reading shows has happened. */
+static void measured_note_roles(struct measured *w, size_t service, bool serves,
+				struct downtime_edge seen)
+{
+	/* By the state, and by whether it serves now. */
+	static const enum watched_state next[][2] = {
+		[WATCHED_UP] = { WATCHED_DOWN, WATCHED_UP },
+		[WATCHED_DOWN] = { WATCHED_DOWN, WATCHED_BACK },
+		[WATCHED_BACK] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
+		[WATCHED_DOWN_AGAIN] = { WATCHED_DOWN_AGAIN, WATCHED_BACK },
+	};
+	const struct used_service *services = w->services.services.items;
+	struct watched_service *watched = &w->watched[service];
+	if (!measured_is_down(watched))
+		watched->stopped = seen;
+	if (serves && !watched->is_on_path && seen.to_ms - watched->stopped.to_ms >= FLICKER_MS)
+		measured_add_outage(
+			w, services[service].name,
+			(struct downtime){ watched->stopped, seen, DOWNTIME_BY_PACEMAKER });
+	watched->state = next[watched->state][serves];
+}
+
+static void measured_follow_roles(struct measured *w, const struct measured_look *look)
+{
+	const struct cluster *cluster = look->cluster;
+	struct arena *arena = arena_new();
+	const char **nodes = measured_find_servers(w, cluster, arena);
+	for (size_t i = 0; i < w->services.services.count; i++) {
+		struct watched_service *watched = &w->watched[i];
+		/* A service that has not served yet is not interrupted. */
+		if (nodes[i] == NULL &&
+		    (watched->location == NULL ||
+		     (w->reprobes && !measured_has_stopped(w, cluster, i, watched->location))))
+			continue;
+		if (nodes[i] != NULL && !same_text(nodes[i], watched->location))
+			watched->location = arena_strdup(w->arena, nodes[i]);
+		measured_note_roles(w, i, nodes[i] != NULL,
+				    (struct downtime_edge){ w->looked_ms, look->wall_ms });
+	}
+	w->looked_ms = look->wall_ms;
+	arena_free(arena);
 }
 
 /* An outage is dated by the last success, which can be older than the action that caused it. */
@@ -272,7 +302,6 @@ static void measured_take_outages(struct measured *w, const struct measured_look
 				    time);
 	}
 	map_done(&aliases);
-	vec_sort(&w->seen, sizeof(struct seen_service), measured_longest_first);
 	w->taken_ms = look->incidents->updated_ms;
 }
 
@@ -280,8 +309,9 @@ void measured_update(struct measured *w, const struct measured_look *look)
 {
 	w->failed += MAX(MIN(look->failed_total - w->counted, look->failed_recent), 0);
 	w->counted = look->failed_total;
-	measured_follow_roles(w, look->cluster);
+	measured_follow_roles(w, look);
 	measured_take_outages(w, look);
+	vec_sort(&w->seen, sizeof(struct seen_service), measured_longest_first);
 }
 
 static void measured_keep_operations(struct measured *w, const struct pacemaker *p)
@@ -296,16 +326,33 @@ static void measured_keep_operations(struct measured *w, const struct pacemaker 
 	}
 }
 
+static void measured_mark_path(struct measured *w, const struct path *path)
+{
+	for (uint32_t i = 0; path != NULL && i < path->hops.count - path->hops.aside; i++) {
+		const struct hop *hop = path_hop(path, i);
+		if (hop->kind != HOP_RESOURCE || hop->at == PATH_NONE)
+			continue;
+		const struct pcmk_resource *all = path->cluster->pacemaker->resources;
+		/* The hop of a clone or a bundle stands for all of it, but a group's member has its own. */
+		const int32_t group = all[hop->at].parent;
+		const size_t service =
+			map_get(&w->services.units, all[group < 0 ? hop->at : (uint32_t)group].id);
+		if (service != MAP_NONE)
+			w->watched[service].is_on_path = true;
+	}
+}
+
 struct measured *measured_new(const struct measured_look *look, bool reprobes)
 {
 	const struct cluster *cluster = look->cluster;
 	struct measured *w = xcalloc(1, sizeof(*w));
 	w->arena = arena_new();
-	w->begun_ms = look->wall_ms;
+	w->begun_ms = w->looked_ms = look->wall_ms;
 	w->reprobes = reprobes;
 	w->counted = look->failed_total;
 	service_find_used(&w->services, cluster, w->arena);
 	w->watched = arena_array(w->arena, w->services.services.count + 1, sizeof(*w->watched));
+	measured_mark_path(w, look->path);
 	measured_keep_operations(w, cluster->pacemaker);
 	const struct live_outages *outages = &look->incidents->outages;
 	for (size_t i = 0; i < outages->count; i++)
@@ -430,9 +477,8 @@ const char *measured_interrupted(const struct measured *w, const struct forecast
 	size_t first = 0;
 	size_t count = 0;
 	for (size_t i = 0; forecast != NULL && i < w->services.services.count; i++) {
-		const enum watched_state state = w->watched[i].state;
 		const struct interruption *item = forecast_find(forecast, services[i].name);
-		if (state == WATCHED_UP || state == WATCHED_BACK || (item != NULL && item->lasts))
+		if (!measured_is_down(&w->watched[i]) || (item != NULL && item->lasts))
 			continue;
 		first = count++ == 0 ? i : first;
 	}

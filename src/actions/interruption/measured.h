@@ -2,7 +2,8 @@
 /* Copyright The holter authors */
 
 /* What an action has cost. Its downtime is that of the live outages (struct live_outage), which the
- * incidents have too. The roles of resources only tell what is still down. */
+ * incidents have too. The roles of resources tell what is still down, and for how long a resource
+ * was that no service needs. */
 
 #pragma once
 
