@@ -34,6 +34,7 @@ enum overview_saving {
 	SAVING_SECOND_OBSERVED,
 	SAVING_SECOND_STEP,
 	SAVING_ACTIVITY,
+	SAVING_PAST_OUTAGE,
 	SAVING_LONG_OBSERVED, /* the first one gets no more lines than the others did */
 	SAVING_LONG_ANSWER,
 	SAVING_OBSERVED, /* only if the log line that explains it is among the answers */
@@ -179,6 +180,8 @@ static void overview_card_add_answers(struct page *page, const struct overview_c
 	struct arena *arena = arena_new();
 	const struct item *item = &card->item;
 	words.observed = overview_card_trim(words.observed, saving, arena);
+	if (saving >= SAVING_PAST_OUTAGE)
+		words.past_outage = NULL;
 	const bool is_whole = overview_card_add_title(page, card, &words.statement,
 						      OVERVIEW_CARD_INDENT, 0, true);
 	const struct answers answers =

@@ -5,6 +5,7 @@
 
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item.h"
+#include "diagnosis/wording/item_impact.h"
 
 static const struct live_incident *only(void)
 {
@@ -465,6 +466,28 @@ static void a_milder_cause_shows_together_with_the_milder_state(void **state)
 		assert_int_equal(only()->cause.severity, only()->severity);
 	}
 	assert_int_equal(only()->severity, SEVERITY_WARNING);
+}
+
+static const char *past_outage(void)
+{
+	const struct item item = item_first(problems);
+	return item_impact_past(&item, scene.arena);
+}
+
+static void a_card_keeps_the_downtime_while_a_failure_stands(void **state)
+{
+	const struct problem record =
+		on_resource(PROBLEM_FAILED_ACTION_OLD, "db", SEVERITY_WARNING);
+	SEE(3, record);
+	assert_string_equal(past_outage(), "");
+	CALM(120);
+	services_hit = 1;
+	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL));
+	assert_null(past_outage());
+	services_hit = 0;
+	SEE(60, record);
+	assert_string_equal(past_outage(), arena_printf(scene.arena, "%s was down for 10s",
+							only()->costs[0].service));
 }
 
 static void equal_codes_at_one_location_do_not_take_turns(void **state)
@@ -1184,6 +1207,7 @@ int main(void)
 		TEST(a_summary_names_the_nodes_that_were_repaired_first),
 		TEST(a_pending_finding_keeps_the_incident_of_its_resource_open),
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
+		TEST(a_card_keeps_the_downtime_while_a_failure_stands),
 		TEST(equal_codes_at_one_location_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),

@@ -231,6 +231,14 @@ const char *item_impact_text(const struct item *item, struct arena *arena)
 		       : item_impact_overall(item->problems, arena);
 }
 
+const char *item_impact_past(const struct item *item, struct arena *arena)
+{
+	/* During a recovery, the card has the incident's summary. */
+	if (item->incident == NULL || item->incident->phase == LIVE_FAILING || item->is_recovering)
+		return NULL;
+	return headline_costs(item->incident, arena);
+}
+
 static bool item_impact_has_dependents(const struct item *item)
 {
 	const struct path *path = item->problems->path;

@@ -28,7 +28,11 @@ const char *item_impact_risk(const struct item *item, struct arena *arena);
 /* The item's impact as a sentence, or else the services that its incident lists. NULL: unknown. */
 const char *item_impact_text(const struct item *item, struct arena *arena);
 
-/* The same without what its statement and the path of its service show. */
+/* What its outage has cost, once that is over: the record of a failure can keep an incident open for
+ * days. NULL or "" if there is nothing to add. */
+const char *item_impact_past(const struct item *item, struct arena *arena);
+
+/* item_impact_text() without what its statement and the path of its service show. */
 const char *item_impact_beside_path(const struct item *item, struct arena *arena);
 
 /* Its statement, without the affected services that the impact names. */

@@ -36,6 +36,7 @@ struct answers answers_find(const struct item *item, const struct problem_card *
 	const bool is_aftermath = rest->is_effect && item->cause->over;
 	struct answers all = { .count = 0 };
 	answers_add(&all, ANSWER_IMPACT, sentence_whole(&users, arena));
+	answers_add(&all, ANSWER_IMPACT, card->past_outage);
 	if (!is_aftermath)
 		answers_add(&all, rest->is_effect ? ANSWER_IMPACT : ANSWER_WHY, why);
 	answers_add(&all, ANSWER_WHY, is_logged ? NULL : rest->reason);

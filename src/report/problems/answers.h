@@ -19,7 +19,7 @@
 enum answer_kind { ANSWER_KINDS(X) };
 #undef X
 
-#define ANSWERS_MOST 7
+#define ANSWERS_MOST 8
 
 struct answers {
 	struct answer {

@@ -267,6 +267,7 @@ static struct problem_card problem_card_make(const struct world_cluster *wc,
 	struct problem_card card = {
 		.statement = item_impact_statement(item, arena),
 		.users = item_impact_text(item, arena),
+		.past_outage = item_impact_past(item, arena),
 		.cluster = item_activity(item, arena),
 		.known = problem_card_known(item, now_ms, arena),
 		.why = problem_card_explain(wc, item, is_brief, arena),

@@ -17,6 +17,7 @@
 struct problem_card {
 	struct statement statement; /* without what `users` and `cluster` say */
 	const char *users; /* who is affected */
+	const char *past_outage; /* "web was down for 8s" */
 	const char *cluster; /* what Pacemaker is doing, or has to do */
 	const char *known; /* who has acknowledged it */
 	const char *
