@@ -289,11 +289,12 @@ static void summary_put_live(struct report_doc *doc, const struct summary_incide
 	else
 		summary_put_card(doc, wc, &item, incident->now_ms);
 	report_doc_part(doc, "Impact by service", is_over ? "No service was seen to fail." : NULL);
-	for (size_t i = 0; i < MIN(live->cost_count, LINES_MOST); i++)
-		report_doc_line(doc, 0, "%s: %s", live->costs[i].service,
-				headline_service_cost(live, &live->costs[i], doc->arena));
-	if (live->cost_count > LINES_MOST)
-		report_doc_more(doc, "%zu more", live->cost_count - LINES_MOST);
+	const struct live_incident listed = headline_without_aliases(live, doc->arena);
+	for (size_t i = 0; i < MIN(listed.cost_count, LINES_MOST); i++)
+		report_doc_line(doc, 0, "%s: %s", listed.costs[i].service,
+				headline_service_cost(live, &listed.costs[i], doc->arena));
+	if (listed.cost_count > LINES_MOST)
+		report_doc_more(doc, "%zu more", listed.cost_count - LINES_MOST);
 }
 
 /* An action, or an incident from the logs or of long ago. */

@@ -66,8 +66,9 @@ void details_incident(struct details *d, const struct subject *subject)
 		details_link_row(d, &problems_table, incident->roots[i]);
 	}
 	details_section(d, "Impact", "as seen by holter");
-	for (size_t i = 0; i < incident->cost_count; i++)
-		details_incident_add_cost(d, incident, &incident->costs[i]);
+	const struct live_incident listed = headline_without_aliases(incident, d->arena);
+	for (size_t i = 0; i < listed.cost_count; i++)
+		details_incident_add_cost(d, incident, &listed.costs[i]);
 	if (incident->cost_count == 0)
 		details_say(d, ROLE_DIM, "No service was seen to fail.");
 	details_incident_add_times(d, incident);

@@ -455,6 +455,19 @@ const char *headline_so_far(const struct live_incident *incident, struct arena *
 	return headline_with_costs(incident, headline_subject(incident), arena);
 }
 
+struct live_incident headline_without_aliases(const struct live_incident *incident,
+					      struct arena *arena)
+{
+	struct live_incident listed = *incident;
+	listed.costs = arena_array(arena, incident->cost_count, sizeof(*listed.costs));
+	listed.cost_count = 0;
+	for (size_t i = 0; i < incident->cost_count; i++) {
+		if (!incident->costs[i].is_alias)
+			listed.costs[listed.cost_count++] = incident->costs[i];
+	}
+	return listed;
+}
+
 const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena)
 {

@@ -59,6 +59,10 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 /* The same, but a cause that lasts stays in the present: "web is unhealthy on n2; it was failing for 4s". */
 const char *headline_so_far(const struct live_incident *incident, struct arena *arena);
 
+/* A shallow copy for a list of services: it has no cost of a group or VIP whose backend has one. */
+struct live_incident headline_without_aliases(const struct live_incident *incident,
+					      struct arena *arena);
+
 /* "down for 8s; 75 requests failed" */
 const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena);
