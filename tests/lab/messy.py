@@ -298,10 +298,10 @@ def compare(story, folder):
         if len(outages) != story.incidents:
             wrong.append(f"{name} has {len(outages)} incidents with downtime, not {story.incidents}")
         for node in NODES:
-            count = sum(bool(re.search(f"{node} was (lost|fenced)", line)) for line in faults)
+            count = sum(bool(re.search(f"{node} was (lost and )?fenced", line)) for line in faults)
             # Two fencings can be one incident. The post-mortems must have each.
             if not (node in story.fenced) <= count <= story.fenced.count(node):
-                wrong.append(f"{name} has {count} incidents in which {node} was lost or fenced")
+                wrong.append(f"{name} has {count} incidents in which {node} was fenced")
         if any("wiki-group down" in line for line in lines):
             wrong.append(f"{name} counts wiki twice")
         if any("root changed" in line for line in lines):
