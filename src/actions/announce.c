@@ -420,7 +420,7 @@ static void announce_read_costs(struct action_note *note, const struct live_inci
 				note->down_ms = 0;
 				return;
 			}
-			note->down_ms = MAX(note->down_ms, cost->failing_ms);
+			note->down_ms = MAX(note->down_ms, live_incident_downtime_ms(cost));
 			if (action_note_has(counted, "", cost->service))
 				continue;
 			announce_add(&counted, "", cost->service, arena);

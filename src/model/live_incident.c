@@ -22,6 +22,9 @@
 
 #define EARLIER_OUTAGES 2
 
+/* Servers leave or enter the rotation within this time, while some requests fail. */
+#define ROTATION_MS 15000
+
 struct live_incidents *live_incidents_new(void)
 {
 	struct arena *arena = arena_new();
@@ -43,12 +46,18 @@ void live_incidents_unref(struct live_incidents *all)
 		arena_free(all->arena);
 }
 
+bool live_incident_was_mostly_down(const struct service_cost *cost)
+{
+	return cost->was_down &&
+	       cost->spared_ms <= MAX(live_incident_downtime_ms(cost), ROTATION_MS);
+}
+
 static void live_incident_shift_cost(struct service_cost *cost, int64_t by_ms)
 {
 	if (cost->down_from_ms <= 0)
 		return;
 	cost->down_from_ms += by_ms;
-	if (cost->down_to_ms != DOWNTIME_OPEN)
+	if (cost->down_to_ms < CLOCK_END_MS)
 		cost->down_to_ms += by_ms;
 }
 
@@ -59,6 +68,8 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 	all->updated_ms += by_ms;
 	/* The costs have what has passed, and the next update finds the rest again. */
 	all->outages.count = 0;
+	for (size_t i = 0; i < all->unclaimed_count; i++)
+		live_incident_shift_cost(&all->unclaimed[i], by_ms);
 	for (size_t i = 0; i < all->level_count; i++) {
 		if (all->levels[i].better_ms >= 0)
 			all->levels[i].better_ms += by_ms;

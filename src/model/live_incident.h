@@ -106,6 +106,7 @@ struct live_outage {
 	const char *service;
 	struct downtime time;
 	bool was_down; /* else only some of its requests failed */
+	double weight; /* how much of its latest moment counts as downtime, from 0 to 1 */
 	int64_t charged_ms; /* until then, it is in the costs of an incident */
 };
 
@@ -123,10 +124,11 @@ struct service_cost {
 	bool is_failing; /* at the last update */
 	bool was_listed; /* as down or failing, even if its level was only held; not recorded */
 	bool is_alias; /* a group or VIP whose backend has a cost too */
-	int64_t failing_ms; /* with `was_down`, the sum of its outages */
-	int64_t partial_ms; /* of that, while some requests succeeded; not recorded */
+	int64_t failing_ms; /* while any of its requests failed */
+	int64_t spared_ms; /* the part of that which is no downtime, since most requests succeeded */
+	int64_t unplaced_ms; /* downtime that is in no outage yet; not recorded */
 	/* Its latest outage, which reports take from a recording. 0: it has had none; -1: the release
-	 * that recorded it kept none. In a recording, it ends at DOWNTIME_OPEN while it lasts. */
+	 * that recorded it kept none. In a recording, it ends at CLOCK_END_MS while it lasts. */
 	int64_t down_from_ms;
 	int64_t down_to_ms;
 	int64_t failed_requests; /* 0: none were counted */
@@ -138,6 +140,16 @@ static inline bool live_incident_was_hit(const struct service_cost *cost)
 {
 	return cost->was_down || cost->failing_ms > 0;
 }
+
+/* The one figure of every output, and the sum of the cost's outages. A time in which most requests
+ * fail counts in full. If fewer do, it counts by their share, and only while that is critical. */
+static inline int64_t live_incident_downtime_ms(const struct service_cost *cost)
+{
+	return cost->failing_ms - cost->spared_ms;
+}
+
+/* Whether "down" describes a cost. A few seconds of errors around an outage do not change that. */
+bool live_incident_was_mostly_down(const struct service_cost *cost);
 
 /* A problem that has been an incident's cause, and how bad the incident was when it last was. */
 struct live_stage {
@@ -246,6 +258,10 @@ struct live_incidents {
 	struct service_level *levels; /* of the services that are not OK, sorted by name */
 	size_t level_count;
 	struct live_outages outages;
+	/* The part of each that no incident has, as during planned work. Only the times are set. */
+	struct service_cost *unclaimed;
+	size_t unclaimed_count;
+	bool sees_outages; /* no service is out of sight; false in what 1.1.0 or earlier recorded */
 	const struct live_state *states; /* sorted by kind and name; not recorded */
 	size_t state_count;
 	size_t service_count; /* of the site */

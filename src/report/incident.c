@@ -166,15 +166,11 @@ static const char *incident_summary(struct report_doc *doc, const struct inciden
 
 /* "failing for 9s, which counts as ", if only some requests of a service failed; else "". A report
  * counts their share of that time as downtime. */
-static const char *incident_describe_partial(struct report_doc *doc,
-					     const struct incident *incident,
-					     const struct outage *outage)
+static const char *incident_describe_partial(struct report_doc *doc, const struct outage *outage)
 {
-	const struct incident_log_entry *entry = incident->recorded;
-	const struct service_cost *cost =
-		entry == NULL ? NULL
-			      : FIND_BY(entry->costs, entry->services.count, service, outage->name);
-	if (cost == NULL || cost->was_down || cost->failing_ms <= outage->lost_ms)
+	const struct service_cost *cost = outage->cost;
+	if (cost == NULL || live_incident_was_mostly_down(cost) ||
+	    cost->failing_ms <= outage->lost_ms + 500)
 		return "";
 	return report_doc_text(doc, "failing for %s, which counts as ",
 			       EVENT_GROUP_SECONDS(cost->failing_ms + 500));
@@ -198,7 +194,7 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 		report_doc_line(doc, outage->from_ms, "%s%s %sdown for %s%s%s%s%s%s",
 				outage->is_recorded ? "service " : "",
 				incident_text_outage_name(outage, name, sizeof(name)),
-				incident_describe_partial(doc, incident, outage),
+				incident_describe_partial(doc, outage),
 				incident_text_exactness(outage->within_ms, outage->at_most),
 				CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
 				outage->times > 1

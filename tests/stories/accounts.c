@@ -21,6 +21,7 @@
 #include "tapes/frames.h"
 
 #define JSON           "--format=json"
+#define DURATION       "0123456789ms "
 #define REPLAY_IN_S    16 /* after a chapter's start */
 #define REPLAY_AFTER_S 55 /* after its end */
 
@@ -48,10 +49,10 @@ static int64_t accounts_parse_duration(const char *text)
 	}
 }
 
-/* Finds the next length of a service's outage. Returns the text after it, or NULL. */
+/* Finds the next downtime of a service. Returns the text after it, or NULL. */
 static const char *accounts_next_figure(const char *text, int64_t *ms)
 {
-	static const char *const states[] = { "down for ", "failing for ",
+	static const char *const states[] = { "degraded for ", "down for ", "failing for ",
 					      "failing requests for " };
 	for (; *text != '\0'; text++) {
 		/* "2 servers on node1 down for 9s" */
@@ -61,7 +62,12 @@ static const char *accounts_next_figure(const char *text, int64_t *ms)
 			if (!text_has_prefix(text, states[i]))
 				continue;
 			text += strcspn(text, "0123456789");
-			*ms = accounts_parse_duration(text);
+			*ms = i == 0 ? 0 : accounts_parse_duration(text);
+			/* "failing for 9s (3s of downtime)" */
+			const char *rest = text + strspn(text, DURATION);
+			if (*rest == '(' &&
+			    text_has_prefix(rest + 1 + strspn(rest + 1, DURATION), "of downtime)"))
+				*ms = accounts_parse_duration(rest + 1);
 			return text;
 		}
 	}
@@ -163,7 +169,7 @@ static void accounts_read_card(struct accounts *all, enum account_output output,
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const int service = accounts_find_service(all, incident->costs[i].service);
 		if (service >= 0)
-			card->down_ms[service] = incident->costs[i].failing_ms;
+			card->down_ms[service] = live_incident_downtime_ms(&incident->costs[i]);
 	}
 }
 

@@ -207,9 +207,9 @@ static void compare_incident(struct show *show, const struct shown *shown, const
 			shown->link.at_ms / 1000 * 1000, from_ms);
 	for (size_t i = 0; i < shown->cost_count; i++) {
 		const struct service_cost *cost = &shown->costs[i];
-		const int64_t down_ms = (cost->failing_ms + 500) / 1000 * 1000;
+		const int64_t down_ms = (live_incident_downtime_ms(cost) + 500) / 1000 * 1000;
 		requests += cost->failed_requests;
-		if (cost->is_alias || !cost->was_down)
+		if (cost->is_alias || (!cost->was_down && cost->failed_requests == 0))
 			continue;
 		compare(show, shown, cost->service, "the page's downtime", down_ms,
 			sum_of(json_object_get(page, "missed"), cost->service, "ms"));

@@ -4,9 +4,11 @@
 /* Failed requests in a running holter: one backend of three servers, in two HAProxys. */
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "diagnosis/changes/history.h"
+#include "diagnosis/wording/headline.h"
 #include "model/live_incident.h"
 #include "report/tables/request_rates.h"
 #include "support/built.h"
@@ -250,11 +252,39 @@ static void downtime_is_the_time_in_which_most_requests_failed(void **state)
 		play(20, rows[i].fault);
 		PLAY(rows[i].repair_polls, .percent = { 0, 100, 100 });
 		PLAY(80, .timeouts = 100);
-		const int64_t down_ms = (int64_t)(20 + rows[i].repair_polls) * POLL_MS;
+		const int64_t down_ms =
+			(int64_t)(rows[i].degraded_polls / 5 + 20 + rows[i].repair_polls) * POLL_MS;
 		const struct live_incidents *all = watch.built.problems->incidents;
 		assert_int_equal(all->count, 1);
 		assert_true(all->items->costs->was_down);
-		assert_in_range(all->items->costs->failing_ms, down_ms - 3000, down_ms + 3000);
+		assert_in_range(live_incident_downtime_ms(all->items->costs), down_ms - 3000,
+				down_ms + 3000);
+		end();
+	}
+}
+
+static void fewer_failures_count_by_their_share_while_they_are_critical(void **state)
+{
+	static const struct {
+		int percent, outage_polls, downtime_s;
+		const char *summary;
+	} rows[] = {
+		{ 5, 0, 0, "failing requests for 5m 31s;" },
+		{ 20, 0, 72, "failing requests for 6m (1m 11s of downtime);" },
+		{ 20, 3, 77, "failing requests for 6m 4s (1m 16s of downtime);" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		begin(100, 1);
+		PLAY(200, ALL(rows[i].percent));
+		PLAY(rows[i].outage_polls, ALL(100));
+		PLAY(80, ALL(0));
+		const struct live_incidents *all = watch.built.problems->incidents;
+		const struct service_cost *cost = all->items->costs;
+		assert_int_equal(all->count, 1);
+		assert_non_null(strstr(headline_summary(all->items, all->arena), rows[i].summary));
+		assert_true(llabs(live_incident_downtime_ms(cost) - rows[i].downtime_s * 1000) <=
+			    rows[i].downtime_s * 50);
+		assert_int_equal(cost->unplaced_ms, 0);
 		end();
 	}
 }
@@ -594,6 +624,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(downtime_is_the_time_in_which_most_requests_failed),
+		cmocka_unit_test(fewer_failures_count_by_their_share_while_they_are_critical),
 		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
 		cmocka_unit_test(only_a_success_leads_to_recovering),
 		cmocka_unit_test(a_hang_ends_a_recovery),

@@ -258,7 +258,7 @@ static bool notification_filter_has_outage_left(const struct look *look,
 	return false;
 }
 
-/* Sums up an alert's incident. Costs that would be only a part of its outage are left out. */
+/* Sums up an alert's incident. Its costs are left out if the alert has missed a part of them. */
 static void notification_filter_sum_up(const struct look *look, struct alert *alert,
 				       const struct live_incident *incident)
 {
@@ -270,13 +270,11 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 		shown.began_ms = alert->message.since_ms;
 	if (alert->has_gaps)
 		shown.began_ms = -1;
+	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
 	if (alert->has_gaps || alert->was_handed_over)
 		shown.cost_count = 0;
-	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
-	if (has_outage_left) {
+	if (has_outage_left)
 		shown.began_ms = shown.ended_ms = -1;
-		shown.cost_count = 0;
-	}
 	const char *text = headline_summary(&shown, arena);
 	if (has_outage_left)
 		text = arena_printf(arena, "%s; clients are still affected", text);

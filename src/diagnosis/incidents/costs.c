@@ -47,7 +47,8 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 		cost->is_failing = cost->is_failing || part->is_failing;
 		cost->was_listed = cost->was_listed || part->was_listed;
 		cost->failing_ms += part->failing_ms;
-		cost->partial_ms += part->partial_ms;
+		cost->spared_ms += part->spared_ms;
+		cost->unplaced_ms += part->unplaced_ms;
 		cost->failed_requests += part->failed_requests;
 		cost->counted = MAX(cost->counted, part->counted);
 	}
@@ -88,6 +89,8 @@ static void costs_add_time(struct incident_update *update, struct incident_draft
 		costs_add_hit(update, it, costs_get(it, &index, draft->failing.items[i]));
 	for (size_t i = 0; i < draft->unreported.count; i++)
 		costs_get(it, &index, draft->unreported.items[i]);
+	for (size_t i = 0; it->merged_into == NULL && i < it->cost_count; i++)
+		live_outages_place_share(update, &it->costs[i]);
 	map_done(&index);
 }
 
@@ -372,6 +375,7 @@ void costs_count(struct incident_update *update)
 		costs_add_time(update, draft);
 		has_costs = has_costs || draft->it.cost_count > 0;
 	}
+	live_outages_list_unclaimed(update);
 	map_done(&update->outage_indexes);
 	if (has_costs && update->is_continuous)
 		costs_add_requests(update);

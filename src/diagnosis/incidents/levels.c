@@ -370,9 +370,12 @@ void levels_update(const struct incident_update *update)
 	const struct path *path = problems->path;
 	struct vec levels = { 0 };
 	struct map index = { 0 };
+	after->sees_outages = !levels_is_blind(path->cluster->snapshot, SECTION_HAPROXY) &&
+			      !levels_is_blind(path->cluster->snapshot, SECTION_PACEMAKER);
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const struct hop *hop = path_hop(path, *service);
 		const enum severity severity = levels_grade(problems, *service);
+		after->sees_outages &= !levels_has_lost_visibility(path, *service);
 		if (severity == SEVERITY_OK)
 			continue;
 		struct service_level level = {
@@ -393,8 +396,10 @@ void levels_update(const struct incident_update *update)
 			levels_raise(&levels, &index, level);
 	}
 	live_incidents_set_levels(after, levels.items, levels.count);
-	VEC_FOREACH (const struct service_level, level, &levels)
+	VEC_FOREACH (const struct service_level, level, &levels) {
 		after->is_settling |= level->better_ms >= 0;
+		after->sees_outages &= level->health != HEALTH_UNKNOWN;
+	}
 	map_done(&index);
 	vec_done(&levels);
 }

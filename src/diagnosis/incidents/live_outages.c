@@ -6,11 +6,15 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/outage_start.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
+
+/* Each change of an outage is recorded, so one that grows by a share does so in steps. */
+#define PARTIAL_STEP_MS 10000
 
 static const enum downtime_source sources[] = {
 	[SEEN_IN_CHECKS] = DOWNTIME_BY_CHECKS,
@@ -29,6 +33,7 @@ static struct live_outage *live_outages_get(struct incident_update *update, cons
 		all->items[all->count++] = (struct live_outage){
 			.service = arena_strdup(update->after->arena, service),
 			.time.began.to_ms = update->now_ms,
+			.weight = 1,
 		};
 	}
 	return &all->items[at];
@@ -52,6 +57,7 @@ struct live_outage *live_outages_observe(struct incident_update *update, const c
 	if (outage->time.ended.to_ms < update->now_ms) {
 		outage->time.began = outage_start_find(update, service);
 		outage->was_down = false;
+		outage->weight = 1;
 	}
 	outage->time.ended = (struct downtime_edge){
 		request_meters_find_signs(update->history, service)->read_ms, DOWNTIME_OPEN
@@ -78,6 +84,25 @@ static void live_outages_join(struct incident_update *update, struct downtime be
 		outage->time.began = seen[downtime_merge(seen, ARRAY_SIZE(seen)) - 1].began;
 }
 
+/* How much of the present counts as downtime: see live_incident_downtime_ms(). */
+static double live_outages_weigh(const struct incident_update *update,
+				 const struct live_outage *outage,
+				 const struct service_level *level)
+{
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, outage->service);
+	if (level->health != HEALTH_DEGRADED)
+		return 1;
+	if (level->severity < SEVERITY_CRITICAL)
+		return 0;
+	if (signs->served_ms < MAX(signs->failed_ms, outage->time.began.to_ms))
+		return 1;
+	const struct request_meter *meter =
+		request_meters_find(update->history, HAP_BACKEND, outage->service);
+	const double share = request_sum_share(meter->series.failures.verdict.current);
+	return share < 0.5 ? share : 1;
+}
+
 void live_outages_update(struct incident_update *update, const struct map *aliases)
 {
 	const struct live_incidents *all = update->after;
@@ -90,6 +115,7 @@ void live_outages_update(struct incident_update *update, const struct map *alias
 		struct live_outage *outage = live_outages_observe(update, level->service);
 		outage->time.source = sources[level->witness];
 		outage->was_down |= level->was_down;
+		outage->weight = live_outages_weigh(update, outage, level);
 	}
 	for (size_t i = 0; i < all->outages.count; i++) {
 		const size_t backend = map_get(aliases, all->outages.items[i].service);
@@ -99,24 +125,28 @@ void live_outages_update(struct incident_update *update, const struct map *alias
 	}
 }
 
-/* Whether most clients are served although the alarm lasts: fewer than half fail, or their failures
- * have ended and the detector waits for more evidence. */
-static bool live_outages_is_partial(const struct incident_update *update,
-				    const struct live_outage *outage)
+/* Whether the alarm outlasts a failure of most requests, while the detector waits for more evidence.
+ * With a lower share, a poll without failures means nothing. */
+static bool live_outages_has_ended(const struct incident_update *update,
+				   const struct live_outage *outage)
 {
 	const struct service_level *level = live_incidents_level(update->after, outage->service);
 	const struct request_meter_signs *signs =
 		request_meters_find_signs(update->history, outage->service);
-	if (level == NULL || signs->served_ms == 0 ||
-	    signs->served_ms < MAX(signs->failed_ms, outage->time.began.to_ms))
-		return false;
-	const struct request_meter *meter =
-		request_meters_find(update->history, HAP_BACKEND, outage->service);
-	const double share = request_sum_share(meter->series.failures.verdict.current);
-	return (level->health == HEALTH_DEGRADED && share < 0.5) ||
-	       (level->witness == SEEN_IN_REQUESTS && !signs->is_waiting &&
-		signs->served_ms > signs->failed_ms &&
-		signs->failed_ms >= outage->time.began.from_ms);
+	return outage->weight >= 1 && level != NULL && level->witness == SEEN_IN_REQUESTS &&
+	       !signs->is_waiting && signs->served_ms > signs->failed_ms &&
+	       signs->served_ms >= outage->time.began.to_ms &&
+	       signs->failed_ms >= outage->time.began.from_ms;
+}
+
+/* Adds a cost's unplaced downtime to its latest outage, or to a new one that ends now. */
+static void live_outages_place(const struct incident_update *update, struct service_cost *cost,
+			       bool continues)
+{
+	if (!continues)
+		cost->down_from_ms = cost->down_to_ms = update->now_ms - cost->unplaced_ms;
+	cost->down_to_ms += cost->unplaced_ms;
+	cost->unplaced_ms = 0;
 }
 
 void live_outages_charge(struct incident_update *update, struct service_cost *cost, int64_t seen_ms)
@@ -125,20 +155,40 @@ void live_outages_charge(struct incident_update *update, struct service_cost *co
 	/* A notice can be days old when it turns into a fault. */
 	const int64_t began_ms =
 		MAX(MIN(outage->time.began.to_ms, seen_ms), update->last_ms - INCIDENT_SPREAD_MS);
-	const int64_t from_ms = MAX(began_ms, outage->charged_ms);
-	const int64_t ms = MAX(update->now_ms - from_ms, 0);
+	const int64_t ms = live_outages_has_ended(update, outage)
+				   ? 0
+				   : MAX(update->now_ms - MAX(began_ms, outage->charged_ms), 0);
+	const int64_t down_ms = (int64_t)((double)ms * outage->weight);
 	outage->charged_ms = update->now_ms;
 	cost->failing_ms += ms;
-	if (live_outages_is_partial(update, outage)) {
-		cost->partial_ms += ms;
-	} else if (ms > 0) {
-		if (from_ms > cost->down_to_ms)
-			cost->down_from_ms = from_ms;
-		cost->down_to_ms = update->now_ms;
-	}
-	/* An hour of a few errors before an outage is no downtime. */
-	if (cost->was_down) {
-		cost->failing_ms -= cost->partial_ms;
-		cost->partial_ms = 0;
+	cost->spared_ms += ms - down_ms;
+	cost->unplaced_ms += down_ms;
+	if (outage->weight >= 1 && ms > 0)
+		live_outages_place(update, cost,
+				   cost->down_to_ms >= update->now_ms - cost->unplaced_ms);
+}
+
+void live_outages_place_share(struct incident_update *update, struct service_cost *cost)
+{
+	if (cost->unplaced_ms > (cost->is_failing ? PARTIAL_STEP_MS : 0))
+		live_outages_place(
+			update, cost,
+			cost->down_to_ms >
+				live_outages_get(update, cost->service)->time.began.to_ms);
+}
+
+void live_outages_list_unclaimed(const struct incident_update *update)
+{
+	struct live_incidents *all = update->after;
+	all->unclaimed = arena_array(all->arena, all->outages.count, sizeof(*all->unclaimed));
+	for (size_t i = 0; i < all->outages.count; i++) {
+		const struct live_outage *outage = &all->outages.items[i];
+		const struct service_cost rest = {
+			.service = outage->service,
+			.down_from_ms = MAX(outage->time.began.to_ms, outage->charged_ms),
+			.down_to_ms = MIN(outage->time.ended.to_ms, CLOCK_END_MS),
+		};
+		if (outage->was_down && rest.down_from_ms < MIN(rest.down_to_ms, update->now_ms))
+			all->unclaimed[all->unclaimed_count++] = rest;
 	}
 }

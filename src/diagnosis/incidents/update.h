@@ -122,6 +122,12 @@ struct live_outage *live_outages_observe(struct incident_update *update, const c
 void live_outages_charge(struct incident_update *update, struct service_cost *cost,
 			 int64_t seen_ms);
 
+/* live_outages.c: adds the downtime that a share of failures has run up to the cost's outages. */
+void live_outages_place_share(struct incident_update *update, struct service_cost *cost);
+
+/* live_outages.c: sets `after->unclaimed`, once all incidents have been charged. */
+void live_outages_list_unclaimed(const struct incident_update *update);
+
 /* costs.c: finds the services that each incident hits, and adds up what it has cost them. */
 void costs_count(struct incident_update *update);
 void costs_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);

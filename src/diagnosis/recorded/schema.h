@@ -34,6 +34,8 @@ struct stored_incident {
 	size_t cause_count;
 	struct fault_location *main_locations; /* the main cause's, or none */
 	size_t main_location_count;
+	struct service_cost *spared; /* the costs again: a released line cannot get another field */
+	size_t spared_count;
 	struct stored_downtime *downtimes; /* one for each cost; earlier releases wrote none */
 	size_t downtime_count;
 };

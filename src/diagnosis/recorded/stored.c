@@ -40,7 +40,8 @@ static void stored_pack_cause(struct stored_incident *item, const struct problem
 /* The end of an outage that lasts is left out, so that time alone changes no fact. */
 static void stored_pack_downtimes(struct stored_incident *item, int64_t now_ms, struct arena *arena)
 {
-	item->downtime_count = item->it.cost_count;
+	item->spared = item->it.costs;
+	item->spared_count = item->downtime_count = item->it.cost_count;
 	item->downtimes = arena_array(arena, item->downtime_count, sizeof(*item->downtimes));
 	for (size_t i = 0; i < item->downtime_count; i++) {
 		const struct service_cost *cost = &item->it.costs[i];
@@ -55,13 +56,15 @@ static void stored_unpack_downtimes(struct stored_incident *item)
 {
 	for (size_t i = 0; i < item->it.cost_count; i++) {
 		struct service_cost *cost = &item->it.costs[i];
+		if (i < item->spared_count)
+			cost->spared_ms = MIN(item->spared[i].spared_ms, cost->failing_ms);
 		cost->down_from_ms = -1;
 		if (i >= item->downtime_count)
 			continue;
 		const struct stored_downtime *latest = &item->downtimes[i];
 		cost->is_alias = latest->is_alias;
 		cost->down_from_ms = latest->from_ms;
-		cost->down_to_ms = latest->to_ms < 0 ? DOWNTIME_OPEN : latest->to_ms;
+		cost->down_to_ms = latest->to_ms < 0 ? CLOCK_END_MS : latest->to_ms;
 	}
 }
 
@@ -223,6 +226,10 @@ static bool stored_unpack_all(const struct stored_list *list, struct live_incide
 	for (size_t i = 0; i < list->level_count; i++)
 		levels[i] = stored_unpack_level(&list->levels[i]);
 	live_incidents_set_levels(all, levels, list->level_count);
+	all->unclaimed = arena_copy(all->arena, all->unclaimed, all->unclaimed_count,
+				    sizeof(*all->unclaimed));
+	for (size_t i = 0; i < all->unclaimed_count; i++)
+		all->unclaimed[i].service = arena_strdup(all->arena, all->unclaimed[i].service);
 	all->items = arena_array(all->arena, list->count, sizeof(*all->items));
 	for (size_t i = 0; i < list->count; i++) {
 		struct stored_incident *item = &list->items[i];

@@ -320,44 +320,68 @@ static struct statement headline_in_past(struct statement statement, bool is_ove
 	return statement;
 }
 
-/* The longest time and all requests. `count` gets the number of services that were seen to fail. */
-static struct service_cost headline_sum_costs(const struct live_incident *incident, size_t *count)
+/* What an incident has cost one service, or the worst of several. */
+struct toll {
+	size_t count; /* of services that were seen to fail */
+	const char *service; /* the last of them */
+	bool was_down; /* all of them, for most of their time */
+	int64_t ms; /* for which they were down, or else failing */
+	int64_t downtime_ms;
+	int64_t failed_requests; /* in all */
+};
+
+static struct toll headline_find_toll(const struct service_cost *cost)
 {
-	struct service_cost sum = { .was_down = true };
-	*count = 0;
+	const bool was_down = live_incident_was_mostly_down(cost);
+	const int64_t downtime_ms = live_incident_downtime_ms(cost);
+	return (struct toll){ .was_down = was_down,
+			      .ms = was_down ? downtime_ms : cost->failing_ms,
+			      .downtime_ms = downtime_ms };
+}
+
+static struct toll headline_sum_costs(const struct live_incident *incident)
+{
+	struct toll sum = { .was_down = true };
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
+		const struct toll own = headline_find_toll(cost);
 		sum.failed_requests += cost->failed_requests;
 		if (cost->is_alias || !live_incident_was_hit(cost))
 			continue;
-		++*count;
+		sum.count++;
 		sum.service = cost->service;
-		sum.was_down = sum.was_down && cost->was_down;
-		sum.failing_ms = MAX(sum.failing_ms, cost->failing_ms);
+		sum.was_down &= own.was_down;
+		sum.ms = MAX(sum.ms, own.ms);
+		sum.downtime_ms = MAX(sum.downtime_ms, own.downtime_ms);
 	}
 	return sum;
 }
 
 static void headline_add_duration(struct bytes *out, const char *text, int64_t ms)
 {
-	bytes_printf(out, "%s %s", text, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
+	bytes_printf(out, "%s%s", text, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
-/* "; 11 services were down for up to 8s", or "" if none was seen to fail. */
-static const char *headline_cost(const struct live_incident *incident, struct arena *arena)
+/* " for 8s (3s of downtime)": a report has the second figure, so it is given if it differs. */
+static void headline_add_times(struct bytes *out, const struct toll *toll)
 {
-	size_t count;
-	const struct service_cost sum = headline_sum_costs(incident, &count);
-	const char *state = sum.was_down ? "down" : "failing";
-	struct bytes out = { 0 };
-	if (count == 0)
-		return "";
-	if (count > 1)
-		bytes_printf(&out, "; %zu services were %s", count, state);
+	const int64_t downtime_s = (toll->downtime_ms + 500) / 1000;
+	headline_add_duration(out, toll->count > 1 ? " for up to " : " for ", toll->ms);
+	if (downtime_s > 0 && downtime_s < (toll->ms + 500) / 1000)
+		bytes_printf(out, " (%s of downtime)", CLOCK_DURATION(downtime_s * 1000));
+}
+
+/* "; 11 services were down for up to 8s", or nothing if none was seen to fail. */
+static void headline_add_toll(struct bytes *out, const struct toll *toll)
+{
+	const char *state = toll->was_down ? "down" : "failing";
+	if (toll->count == 0)
+		return;
+	if (toll->count > 1)
+		bytes_printf(out, "; %zu services were %s", toll->count, state);
 	else
-		bytes_printf(&out, "; %s was %s", sum.service, state);
-	headline_add_duration(&out, count == 1 ? " for" : " for up to", sum.failing_ms);
-	return arena_take(arena, &out);
+		bytes_printf(out, "; %s was %s", toll->service, state);
+	headline_add_times(out, toll);
 }
 
 bool headline_is_clean_stop(const struct live_incident *incident)
@@ -399,10 +423,10 @@ static void headline_add_requests(struct bytes *out, const struct live_incident 
 
 const char *headline_costs(const struct live_incident *incident, struct arena *arena)
 {
-	size_t count;
+	const struct toll toll = headline_sum_costs(incident);
 	struct bytes out = { 0 };
-	bytes_append_string(&out, headline_cost(incident, arena));
-	headline_add_requests(&out, incident, headline_sum_costs(incident, &count).failed_requests);
+	headline_add_toll(&out, &toll);
+	headline_add_requests(&out, incident, toll.failed_requests);
 	const char *text = text_or(arena_take(arena, &out), "");
 	return text + strspn(text, "; ");
 }
@@ -412,26 +436,27 @@ static const char *headline_with_costs(const struct live_incident *incident,
 				       struct statement statement, struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
-	size_t count;
-	const struct service_cost sum = headline_sum_costs(incident, &count);
-	const bool is_named = same_text(sum.service, statement.name) &&
-			      past.location.depth <= DEPTH_SERVERS && statement.verb == VERB_WAS &&
-			      statement.location == NULL;
+	const struct toll toll = headline_sum_costs(incident);
+	const bool is_subject = toll.count == 1 && same_text(toll.service, statement.name);
+	/* "web was down" must not get the length of the failures around that outage. */
+	const bool is_named = past.location.depth <= DEPTH_SERVERS && statement.verb == VERB_WAS &&
+			      statement.location == NULL &&
+			      (toll.downtime_ms == toll.ms || toll.downtime_ms == 0 ||
+			       headline_is_general(&past));
 	struct bytes out = { 0 };
 	bytes_append_string(&out, sentence_whole(&statement, arena));
-	const bool is_subject = count == 1 && same_text(sum.service, statement.name);
 	if (is_subject && !is_named)
-		bytes_printf(&out, "; it was %s", sum.was_down ? "down" : "failing");
+		bytes_printf(&out, "; it was %s", toll.was_down ? "down" : "failing");
 	if (is_subject)
-		headline_add_duration(&out, " for", sum.failing_ms);
-	else if (count > 0)
-		bytes_append_string(&out, headline_cost(incident, arena));
+		headline_add_times(&out, &toll);
+	else if (toll.count > 0)
+		headline_add_toll(&out, &toll);
 	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)
-		headline_add_duration(&out, "; over after",
+		headline_add_duration(&out, "; over after ",
 				      incident->ended_ms - incident->began_ms);
-	if (count > 0 && incident->outage_count > 1)
+	if (toll.count > 0 && incident->outage_count > 1)
 		bytes_printf(&out, " in total, over %u outages", incident->outage_count);
-	headline_add_requests(&out, incident, sum.failed_requests);
+	headline_add_requests(&out, incident, toll.failed_requests);
 	return arena_take(arena, &out);
 }
 
@@ -472,12 +497,14 @@ const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
-	if (live_incident_was_hit(cost) || cost->is_failing)
-		bytes_printf(&text, "%s for %s%s", cost->was_down ? "down" : "failing",
-			     CLOCK_DURATION(MAX((cost->failing_ms + 500) / 1000, 1) * 1000),
-			     cost->is_failing ? " so far" : "");
-	else
-		bytes_append_string(&text, "degraded");
+	const struct toll toll = headline_find_toll(cost);
+	const bool is_timed = live_incident_was_hit(cost) || cost->is_failing;
+	const bool was_degraded = !is_timed || cost->spared_ms > 0;
+	bytes_append_string(&text, toll.was_down ? "down" : was_degraded ? "degraded" : "failing");
+	if (is_timed)
+		headline_add_times(&text, &toll);
+	if (cost->is_failing)
+		bytes_append_string(&text, " so far");
 	headline_add_requests(&text, incident, cost->failed_requests);
 	return arena_take(arena, &text);
 }

@@ -46,7 +46,7 @@ struct map attach_index_services(const struct incident_log_entry *entry)
 {
 	struct map set = { 0 };
 	for (size_t i = 0; entry != NULL && i < entry->services.count; i++)
-		map_add(&set, entry->services.items[i], 0);
+		map_add(&set, entry->services.items[i], i);
 	return set;
 }
 

@@ -13,7 +13,7 @@ struct timeline;
 
 #define ATTACH_NONE ((size_t)-1)
 
-/* The set of services that an entry hit; empty for NULL. The caller calls map_done(). */
+/* The index of each service that an entry hit; empty for NULL. The caller calls map_done(). */
 struct map attach_index_services(const struct incident_log_entry *entry);
 
 /* By the root of each event group: its entry in the incident log, or ATTACH_NONE. The caller frees

@@ -13,11 +13,11 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
-#include "base/find_text.h"
 #include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "history/incident/attach.h"
 #include "history/outages/incident_log.h"
 #include "history/timeline/sorted.h"
 #include "history/timeline/timeline.h"
@@ -164,16 +164,6 @@ static char *incident_text_mention_name(const struct mention *mention, char *out
 	return out;
 }
 
-/* Whether the recorder knew a service as the group or VIP behind a backend that it lists too. */
-static bool incident_text_is_alias(const struct incident *incident, const char *service)
-{
-	const struct incident_log_entry *entry = incident->recorded;
-	const struct service_cost *cost =
-		entry == NULL ? NULL
-			      : FIND_BY(entry->costs, entry->services.count, service, service);
-	return cost != NULL && cost->is_alias;
-}
-
 /* If not all services can be named, those with the same downtime are one mention. */
 static struct vec incident_text_find_services(const struct incident *incident)
 {
@@ -184,7 +174,7 @@ static struct vec incident_text_find_services(const struct incident *incident)
 	       incident->outages[count].kind == AVAILABILITY_SERVICE)
 		count++;
 	for (const struct outage *o = incident->outages; o < incident->outages + count; o++) {
-		if (incident_text_is_alias(incident, o->name))
+		if (o->cost != NULL && o->cost->is_alias)
 			continue;
 		if (count <= INCIDENT_NAMED_MAX || last == NULL ||
 		    o->lost_ms / 1000 != last->outage->lost_ms / 1000 ||
@@ -336,13 +326,12 @@ char *incident_explanation(const struct incidents *incidents, const struct incid
 /* Whether the recorder saw services fail, and the availability report has none of them. */
 static bool incident_text_lacks_recorded_outages(const struct incident *incident)
 {
-	const struct names *services = &incident->recorded->services;
-	for (size_t i = 0; i < incident->outage_count; i++) {
-		const struct outage *outage = &incident->outages[i];
-		if (text_is_among(services->items, services->count, outage->name))
-			return false;
-	}
-	return services->count > 0;
+	struct map services = attach_index_services(incident->recorded);
+	bool lacks_all = services.used > 0;
+	for (size_t i = 0; i < incident->outage_count; i++)
+		lacks_all &= map_get(&services, incident->outages[i].name) == MAP_NONE;
+	map_done(&services);
+	return lacks_all;
 }
 
 static int incident_text_compare_roots(const void *a, const void *b)

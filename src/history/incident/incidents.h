@@ -19,6 +19,7 @@
 struct arena;
 struct incident_log;
 struct incident_log_entry;
+struct service_cost;
 struct timeline;
 struct timeline_event;
 
@@ -35,6 +36,7 @@ struct outage {
 	const char *cause; /* of the first of them */
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_recorded; /* a service's, as in the availability report */
+	const struct service_cost *cost; /* of that service in the recorded incident, or NULL */
 	bool is_address;
 	const char *colocated_with; /* of an address: see struct timeline_event */
 	size_t services; /* that may be behind the address, if it is colocated with HAProxy; 0: unknown */

@@ -166,13 +166,18 @@ static void service_outages_add(struct incidents *incidents, const struct map *h
 		/* The end of an earlier one was only not seen. */
 		const bool is_ongoing = availability_is_ongoing(service, o);
 		const size_t times = is_same && availability_is_continued(service, o) ? 0 : 1;
+		const size_t incident = incidents->of[event];
+		const size_t cost = map_get(&hit[incident], service->name);
 		VEC_ADD(&incidents->missed, struct outage, .kind = AVAILABILITY_SERVICE,
 			.name = service->name, .from_ms = o->from_ms,
 			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,
 			.lost_ms = o->to_ms - o->from_ms, .times = times,
 			.within_ms = MAX(o->from_within_ms, 0),
 			.cause = arena_strdup(incidents->arena, o->cause), .at_most = o->at_most,
-			.is_recorded = true, .event = event);
+			.is_recorded = true, .event = event,
+			.cost = cost == MAP_NONE
+					? NULL
+					: &incidents->items[incident].recorded->costs[cost]);
 	}
 }
 

@@ -37,6 +37,7 @@ static void index_incidents_code_costs(struct codec *c, struct incident_log_entr
 		cost->was_down = codec_flag(c, cost->was_down);
 		cost->is_alias = codec_flag(c, cost->is_alias);
 		cost->failing_ms = codec_number(c, cost->failing_ms, 0, CLOCK_END_MS);
+		cost->spared_ms = codec_number(c, cost->spared_ms, 0, CLOCK_END_MS);
 		cost->failed_requests = codec_number(c, cost->failed_requests, 0, CLOCK_END_MS);
 		cost->down_from_ms = codec_number(c, cost->down_from_ms, -1, CLOCK_END_MS);
 		cost->down_to_ms = codec_number(c, cost->down_to_ms, 0, CLOCK_END_MS);
@@ -100,6 +101,7 @@ static void index_incidents_code(struct codec *c, struct incident_log_entry *e, 
 	e->peak = (enum severity)codec_number(c, e->peak, 0, SEVERITY_COUNT - 1);
 	e->is_withdrawn = codec_flag(c, e->is_withdrawn);
 	e->is_standing = codec_flag(c, e->is_standing);
+	e->sees_outages = codec_flag(c, e->sees_outages);
 	e->seen_ms = codec_number(c, e->seen_ms, 0, CLOCK_END_MS);
 	e->from_ms = codec_number(c, e->from_ms, 0, CLOCK_END_MS);
 	e->to_ms = codec_number(c, e->to_ms, CLOCK_UNKNOWN, CLOCK_END_MS);
@@ -116,8 +118,10 @@ static void index_incidents_add(struct codec *c, const struct saved_history *sav
 	codec_time(c, at_ms);
 	codec_flag(c, all != NULL);
 	live_incidents_clock_set(all, saved->documents[document].moved_ms);
-	for (size_t i = 0; all != NULL && i < all->count; i++) {
-		struct incident_log_entry entry = incident_log_describe(&all->items[i], all->arena);
+	for (size_t i = 0; all != NULL && i <= all->count; i++) {
+		struct incident_log_entry entry =
+			i < all->count ? incident_log_describe(&all->items[i], all->arena)
+				       : incident_log_describe_rest(all);
 		codec_flag(c, true);
 		index_incidents_code(c, &entry, all->arena);
 	}

@@ -23,6 +23,15 @@
 /* A fault that is this much older than the one that absorbed it was no symptom of that. */
 #define SYMPTOM_MS 15000
 
+static struct names incident_log_name_services(const struct service_cost *costs, size_t count,
+					       struct arena *arena)
+{
+	const char **services = arena_array(arena, count, sizeof(*services));
+	for (size_t i = 0; i < count; i++)
+		services[i] = costs[i].service;
+	return (struct names){ services, count };
+}
+
 struct incident_log_entry incident_log_describe(const struct live_incident *incident,
 						struct arena *arena)
 {
@@ -35,13 +44,10 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 	const struct statement *statement = &past.cause.statement;
 	const size_t touched_count = incident->touched.count + incident->fencing_count;
 	const char **touched = arena_array(arena, touched_count, sizeof(*touched));
-	const char **services = arena_array(arena, incident->cost_count, sizeof(*services));
 	for (size_t i = 0; i < incident->touched.count; i++)
 		touched[i] = incident->touched.items[i].name;
 	for (size_t i = 0; i < incident->fencing_count; i++)
 		touched[incident->touched.count + i] = incident->fencings[i].node;
-	for (size_t i = 0; i < incident->cost_count; i++)
-		services[i] = incident->costs[i].service;
 	return (struct incident_log_entry){
 		.id = incident->id,
 		.merged_into = incident->merged_into,
@@ -55,7 +61,8 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.name = past.location.at.name,
 		.node = past.location.at.node,
 		.touched = { touched, touched_count },
-		.services = { services, incident->cost_count },
+		.services =
+			incident_log_name_services(incident->costs, incident->cost_count, arena),
 		.costs = incident->costs,
 		.quotes = past.cause.quotes,
 		.differences = past.cause.differences,
@@ -67,6 +74,22 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.seen_ms = incident->seen_ms,
 		.from_ms = incident->began_ms < 0 ? incident->seen_ms : incident->began_ms,
 		.to_ms = incident->ended_ms,
+	};
+}
+
+struct incident_log_entry incident_log_describe_rest(const struct live_incidents *all)
+{
+	return (struct incident_log_entry){
+		.id = "",
+		.code = "",
+		.subject = "",
+		.what = "",
+		.name = "",
+		.services = incident_log_name_services(all->unclaimed, all->unclaimed_count,
+						       all->arena),
+		.costs = all->unclaimed,
+		.is_standing = true,
+		.sees_outages = all->sees_outages,
 	};
 }
 
@@ -133,6 +156,10 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	if (cost->down_from_ms != latest.from_ms) {
 		if (cost->down_to_ms <= latest.to_ms && cost->down_from_ms < latest.from_ms)
 			return;
+		/* An incident can claim the last seconds of an outage that none had. */
+		if (index != MAP_NONE)
+			incident_log_outage_at(incident_log, index)->to_ms =
+				MIN(latest.to_ms, cost->down_from_ms);
 		VEC_ADD(&incident_log->outages, struct incident_log_outage,
 			.service = cost->service, .from_ms = cost->down_from_ms, .earlier = index);
 		index = incident_log->outages.count - 1;
@@ -146,9 +173,10 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	if (outage->is_open)
 		VEC_PUSH(&incident_log->open_outages, size_t, index);
 	/* What the incident has learned since also holds for its earlier outages. */
-	const bool was_down = cost->was_down && !entry->is_withdrawn;
-	while (outage->was_down != was_down || !same_text(outage->what, entry->what)) {
-		outage->was_down = was_down;
+	const bool is_certain =
+		(cost->was_down || cost->failed_requests > 0) && !entry->is_withdrawn;
+	while (outage->is_certain != is_certain || !same_text(outage->what, entry->what)) {
+		outage->is_certain = is_certain;
 		outage->what = entry->what;
 		if (outage->earlier == MAP_NONE)
 			return;
@@ -158,9 +186,16 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	}
 }
 
+static void incident_log_note_turn(struct vec *turns, int64_t at_ms, bool holds)
+{
+	if (holds != (turns->count % 2 == 1))
+		VEC_PUSH(turns, int64_t, at_ms);
+}
+
 void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const struct vec *entries)
 {
 	bool has_visibility = entries != NULL;
+	bool sees_outages = false;
 	VEC_FOREACH (const size_t, index, &incident_log->open) {
 		incident_log_at(incident_log, *index)->to_ms = at_ms;
 		incident_log_at(incident_log, *index)->is_cut = true;
@@ -179,9 +214,10 @@ void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const s
 		}
 		if (entry->depth == DEPTH_VIEW && entry->to_ms == CLOCK_UNKNOWN)
 			has_visibility = false;
+		sees_outages |= entry->sees_outages;
 	}
-	if (has_visibility != (incident_log->watched.count % 2 == 1))
-		VEC_PUSH(&incident_log->watched, int64_t, at_ms);
+	incident_log_note_turn(&incident_log->watched, at_ms, has_visibility);
+	incident_log_note_turn(&incident_log->complete, at_ms, sees_outages);
 }
 
 static bool incident_log_is_part(const struct incident_log *incident_log,
@@ -261,6 +297,7 @@ void incident_log_done(struct incident_log *incident_log)
 {
 	vec_done(&incident_log->entries);
 	vec_done(&incident_log->watched);
+	vec_done(&incident_log->complete);
 	vec_done(&incident_log->open);
 	vec_done(&incident_log->outages);
 	vec_done(&incident_log->open_outages);

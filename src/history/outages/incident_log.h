@@ -30,22 +30,24 @@ struct incident_log_entry {
 	enum severity peak;
 	bool is_withdrawn;
 	bool is_standing;
+	bool sees_outages; /* only from incident_log_describe_rest() */
 	bool is_cut; /* `to_ms` is only where the recording of it ends */
 	int64_t seen_ms;
 	int64_t from_ms;
 	int64_t to_ms; /* CLOCK_UNKNOWN: it is not over */
 };
 
-/* An outage that a recorder has charged to an incident. */
+/* An outage that a recorder has seen. */
 struct incident_log_outage {
 	const char *service;
-	const char *id; /* of the incident, as it was last seen with this outage */
+	const char
+		*id; /* of the incident, as it was last seen with this outage; "" if none had it */
 	const char *what;
 	int64_t from_ms;
 	int64_t to_ms; /* CLOCK_END_MS: it lasts until the recording ends */
 	int64_t seen_ms; /* the last diagnosis that had it */
 	bool is_open; /* its end was not recorded */
-	bool was_down; /* else that was only inferred */
+	bool is_certain; /* else it was only inferred, or no incident had it */
 	size_t earlier; /* the service's outage before it, or MAP_NONE */
 };
 
@@ -53,6 +55,7 @@ struct incident_log_outage {
 struct incident_log {
 	struct vec entries; /* struct incident_log_entry; by time after incident_log_end() */
 	struct vec watched; /* int64_t: when a recorder gained and lost full visibility, in turn */
+	struct vec complete; /* the same for the times in which `outages` lacks none */
 	struct vec open; /* size_t: the entries of the last moment that were not over */
 	struct map latest; /* by id */
 	struct vec outages; /* struct incident_log_outage */
@@ -64,6 +67,9 @@ struct incident_log {
 /* It borrows from the incident and the arena. */
 struct incident_log_entry incident_log_describe(const struct live_incident *incident,
 						struct arena *arena);
+
+/* What a diagnosis has beside its incidents, as a standing entry without an id. It borrows. */
+struct incident_log_entry incident_log_describe_rest(const struct live_incidents *all);
 
 /* Adds the next diagnosis, with its incidents (struct incident_log_entry); NULL if it has no list. */
 void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const struct vec *entries);

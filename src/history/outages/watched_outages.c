@@ -16,8 +16,6 @@
 
 /* Two sources can date the same change this far apart: a poll, and the clocks of two hosts. */
 #define SLACK_MS 3000
-/* An estimate that exceeds the record by more has time that the recorder did not charge. */
-#define EDGE_MS 15000
 
 /* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
  * such as whether an operator asked for it. Without one, the result has no cause. */
@@ -45,6 +43,7 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 struct walk {
 	const struct availability *availability;
 	const struct vec *gaps;
+	const struct vec *complete; /* struct availability_unknown: the record has every outage */
 	const struct map *listed; /* the incidents, by id */
 	const struct availability_entity *service;
 	struct vec outages; /* struct availability_outage */
@@ -79,6 +78,16 @@ static void watched_outages_append(struct walk *w, struct availability_outage ou
 		VEC_PUSH(&w->outages, struct availability_outage, outage);
 }
 
+/* An inferred outage needs the confirmation of a state; a share of failed requests is none. One that
+ * no incident had can also be an unused backend, or a resource that Pacemaker is probing. */
+static bool watched_outages_is_confirmed(const struct incident_log_outage *recorded,
+					 const struct availability_outage *estimate)
+{
+	if (recorded->id[0] == '\0')
+		return estimate->planned;
+	return recorded->is_certain || (estimate->cause[0] != '\0' && estimate->counts_len == 0);
+}
+
 static void watched_outages_add(struct walk *w, const struct incident_log_outage *recorded)
 {
 	/* Two consoles that write in turn have both seen some of it. */
@@ -104,8 +113,7 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage outage =
 			watched_outages_describe(&w->service->outages, part);
-		/* An inferred outage needs the confirmation of a state. A share of failed requests is none. */
-		if (!recorded->was_down && (outage.cause[0] == '\0' || outage.counts_len > 0))
+		if (!watched_outages_is_confirmed(recorded, &outage))
 			continue;
 		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
 		if (!outage.planned)
@@ -118,25 +126,31 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	vec_done(&parts);
 }
 
-/* Adds what the recorded outages leave of an estimate to `kept`. */
+/* Adds what the record leaves of an estimate to `kept`: the time in which the recorder could not
+ * see, or all of an outage that has passed between two of its polls. */
 static void watched_outages_keep_rest(const struct walk *w,
 				      const struct availability_outage *estimate, struct vec *kept)
 {
-	const int64_t slack_ms = estimate->planned ? -SLACK_MS : SLACK_MS;
+	static const struct vec nothing;
 	const struct availability_unknown whole = { .from_ms = estimate->from_ms,
 						    .to_ms = estimate->to_ms };
-	const bool is_recorded = availability_find_during(&w->outages, whole.from_ms - slack_ms,
-							  whole.to_ms + slack_ms) != NULL;
+	const bool is_recorded = availability_find_during(&w->outages, whole.from_ms - SLACK_MS,
+							  whole.to_ms + SLACK_MS) != NULL;
+	struct vec unseen = { 0 };
 	struct vec parts = { 0 };
-	availability_subtract(&whole, &w->times, &parts);
+	const bool is_share = estimate->counts_len > 0;
+	availability_subtract(&whole, is_recorded || is_share ? w->complete : &nothing, &unseen);
+	VEC_FOREACH (const struct availability_unknown, span, &unseen)
+		availability_subtract(span, &w->times, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage rest = *estimate;
 		rest.from_ms = part->from_ms;
 		rest.to_ms = part->to_ms;
 		rest.open = estimate->open && part->to_ms == whole.to_ms;
-		if (!is_recorded || rest.to_ms - rest.from_ms > EDGE_MS)
+		if (!is_recorded || rest.to_ms - rest.from_ms > SLACK_MS)
 			VEC_PUSH(kept, struct availability_outage, rest);
 	}
+	vec_done(&unseen);
 	vec_done(&parts);
 }
 
@@ -171,17 +185,35 @@ static void watched_outages_replace(struct walk w, struct availability_entity *s
 	vec_done(&w.times);
 }
 
+static struct vec watched_outages_find_complete(const struct vec *turns, const struct vec *gaps)
+{
+	const int64_t *at_ms = turns->items;
+	struct vec spans = { 0 };
+	for (size_t i = 0; i < turns->count; i += 2) {
+		const struct availability_unknown span = { .from_ms = at_ms[i],
+							   .to_ms = i + 1 < turns->count
+									    ? at_ms[i + 1]
+									    : CLOCK_END_MS };
+		availability_subtract(&span, gaps, &spans);
+	}
+	return spans;
+}
+
 void watched_outages_apply(struct availability *availability, const struct vec *gaps,
 			   const struct incident_log *incident_log)
 {
 	struct map listed = { 0 };
-	const struct walk start = { .availability = availability, .gaps = gaps, .listed = &listed };
+	struct vec complete = watched_outages_find_complete(&incident_log->complete, gaps);
+	const struct walk start = {
+		.availability = availability, .gaps = gaps, .complete = &complete, .listed = &listed
+	};
 	for (size_t i = 0; i < incident_log->entries.count; i++)
 		map_add(&listed, incident_log_at(incident_log, i)->id, i);
 	VEC_FOREACH (struct availability_entity, entity, &availability->entities) {
 		const size_t latest = map_get(&incident_log->latest_outages, entity->name);
-		if (entity->kind == AVAILABILITY_SERVICE && latest != MAP_NONE)
+		if (entity->kind == AVAILABILITY_SERVICE)
 			watched_outages_replace(start, entity, incident_log, latest);
 	}
 	map_done(&listed);
+	vec_done(&complete);
 }

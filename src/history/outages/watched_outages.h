@@ -10,8 +10,7 @@ struct availability;
 struct incident_log;
 struct vec;
 
-/* Puts the recorded outages of services in place of the estimated ones. An estimate stays where the
- * recorder charged no incident, as for planned work or a restart between two polls. `gaps` is
- * the `blind` of the recording. */
+/* Puts the recorded outages of services in place of the estimated ones. An estimate stays only for
+ * what the recorder could not see. `gaps` is the `blind` of the recording. */
 void watched_outages_apply(struct availability *availability, const struct vec *gaps,
 			   const struct incident_log *incident_log);

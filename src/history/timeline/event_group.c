@@ -53,7 +53,7 @@ struct event_group {
 	const struct timeline_event *back; /* its return, or NULL */
 	struct vec fates;
 	struct map fate_indexes; /* by resource */
-	bool is_undated; /* it omits how long servers were down */
+	uint64_t undated; /* the kinds of outage whose length it omits */
 	char *out;
 	size_t size;
 	const char
@@ -488,7 +488,7 @@ static void event_group_add_proxies(struct event_group *s, enum timeline_kind do
 			event_group_add_common(s, items, outages.items.count);
 		event_group_append(s, " down");
 	}
-	if (longest >= 1000 && over == outages.items.count && !s->is_undated)
+	if (longest >= 1000 && over == outages.items.count && !KIND_IN(down, s->undated))
 		event_group_append(s, " for %s", CLOCK_DURATION(longest / 1000 * 1000));
 	if (is_root && s->root->detail != NULL)
 		event_group_append(s, " (%s)", s->root->detail);
@@ -656,7 +656,11 @@ char *event_group_part(const struct timeline *timeline, const struct event_group
 	struct event_group s = event_group_of_root(timeline, groups, root);
 	s.gone = event_group_find_gone(&s);
 	s.back = event_group_find_back(&s);
-	s.is_undated = part == EVENT_GROUP_CAUSE;
+	/* These stand beside an incident's downtime, which health checks would give a second figure. */
+	static const uint64_t undated[] = { [EVENT_GROUP_CAUSE] =
+						    KIND(SERVER_DOWN) | KIND(BACKEND_DOWN),
+					    [EVENT_GROUP_EFFECTS] = KIND(BACKEND_DOWN) };
+	s.undated = undated[part];
 	s.out = out;
 	s.size = size;
 	out[0] = '\0';
