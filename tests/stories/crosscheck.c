@@ -173,7 +173,11 @@ static void crosscheck_card(struct crosscheck *check, const struct account *card
 {
 	const int64_t longest_ms = MAX(card->down_ms[0], card->down_ms[1]);
 	bool is_recorded = check->least == 0;
-	crosscheck_expect(check, CROSS_shown, crosscheck_is_same(card->stated_ms, longest_ms, 1),
+	/* Failures that are not critical have a length, but are no downtime. */
+	const bool has_no_downtime =
+		longest_ms < ROUNDING_MS / 2 && strstr(card->text, "down for ") == NULL;
+	crosscheck_expect(check, CROSS_shown,
+			  has_no_downtime || crosscheck_is_same(card->stated_ms, longest_ms, 1),
 			  "card has %" PRId64 "ms: %s", longest_ms, card->text);
 	crosscheck_expect(check, CROSS_split,
 			  card->outages <=
