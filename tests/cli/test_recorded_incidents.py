@@ -22,8 +22,9 @@ def incident(name, began, ended=None, *lines, depth="daemon"):
             "cause unit-down", f"subject {name}", f"about backend {name}  {name}", f"name {name}", "verb is", "says frozen"]
 
 
-def tracked(second, *incidents, diagnosis=OK):
-    return (DOCUMENT, second, 2, diagnosis + "".join(f"live {line}\n".replace(" ", "\t") for line in [*sum(incidents, []), "end"]))
+def tracked(second, *incidents, diagnosis=OK, sees=1):
+    lines = [f"sees-outages {sees}", *sum(incidents, []), "end"]
+    return (DOCUMENT, second, 2, diagnosis + "".join(f"live {line}\n".replace(" ", "\t") for line in lines))
 
 
 class Incidents(Diagnosed):
@@ -136,6 +137,28 @@ class Watched(Incidents):
         self.record_outage(96, 127.6, haproxy(100, "DOWN"), tracked(101, incident("shop", 100, None, *charged(96)), diagnosis=down(0)[3]), haproxy(130))
         self.assertEqual((self.outages(), self.web()), ([(32, "shop was frozen")], [300000, 268000, 32000]))
 
+    def test_a_longer_estimate_stays_only_where_the_recorder_could_not_see(self):
+        for start, sees in (0, 1), (1000, 0):
+            last = incident(f"shop{sees}", start + 100, start + 105, *charged(start + 100, start + 105))
+            self.record(tracked(start), haproxy(start + 100, "DOWN"), tracked(start + 100, diagnosis=down(0)[3]),
+                        tracked(start + 105, last, diagnosis=down(0)[3], sees=sees), haproxy(start + 140), tracked(start + 140, last),
+                        start=start, end=start + 300)
+        self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed("--since=3d")], [[5000], [40000]])
+
+    def test_one_that_no_incident_has_counts_if_it_was_planned(self):
+        def unclaimed(began, ended):
+            return [f"unclaimed web {(BEGIN + began) * 1000} {(BEGIN + ended) * 1000}"]
+
+        self.record(tracked(0), haproxy(100, "MAINT"), tracked(100, diagnosis=OK + "service\tweb\nstate\tdown\n"), haproxy(110),
+                    tracked(110, unclaimed(98, 110)), tracked(210, unclaimed(200, 210)))
+        self.assertEqual([seconds for seconds, _ in self.outages()], [12])
+
+    def test_some_failed_requests_have_the_same_downtime_in_the_summary_and_the_report(self):
+        lines = "toll web 0 0 30000 90", "spared web 20000", charged(100, 110)[1]
+        self.record(tracked(0), tracked(135, incident("shop", 100, 130, *lines)))
+        self.assertEqual(self.listed()[0]["summary"], "shop was frozen; web was failing for 30s (10s of downtime); 90 requests failed")
+        self.assertEqual(self.outages(), [(10, "shop was frozen")])
+
     def test_it_needs_no_other_document(self):
         self.record_outage(96, 127)
         self.assertEqual(self.outages(), [(31, "shop was frozen")])
@@ -188,6 +211,12 @@ class Watched(Incidents):
         self.assertEqual(self.outages(), [(60, "app was frozen"), (17, "shop was frozen")])
         self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed()], [[60000], [17000]])
         self.assertIn("lasted 1m 17s", " ".join(cli_case.run("report", self.recording).stdout.split()))
+
+    def test_an_outage_goes_to_the_incident_that_was_charged_even_if_another_has_begun_since(self):
+        older, newer = incident("app", 50, None, *charged(100, 104)), incident("shop", 100, 130, *charged(104, 120))
+        self.record(tracked(0), tracked(100, incident("app", 50, None, *charged(100))), tracked(104, incident("shop", 100, None, *charged(104)), older),
+                    tracked(130, older, newer))
+        self.assertEqual([[each["ms"] for each in found["missed"]] for found in self.listed()], [[4000], [16000]])
 
     def test_a_gap_in_it_is_no_downtime_and_no_uptime(self):
         self.record(tracked(0), tracked(100, incident("shop", 100, None, *charged(100))), end=120)

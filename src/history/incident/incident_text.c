@@ -447,7 +447,8 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 	const struct incident_log_entry *entry = incident->recorded;
 	const bool is_over = entry != NULL && entry->summary != NULL;
 	/* Without recorded outages, the report's estimates are more exact than that release's polls. */
-	const bool is_summed = is_over && incident_log_has_outages(entry) && !incident->planned;
+	const bool is_summed = is_over && entry->services.count > 0 &&
+			       incident_log_has_outages(entry) && !incident->planned;
 	if (is_summed || (is_over && incident_text_lacks_recorded_outages(incident)))
 		incident_text_recorded(entry->summary, entry->why, out, size);
 	else if (incident->outage_count > 0 && !incident->planned)

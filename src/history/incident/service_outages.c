@@ -30,9 +30,9 @@ static int service_outages_compare_starts(const void *a, const void *b)
 		       &((const struct incident *)b)->from_ms);
 }
 
-/* The main event of the incident that the recorder blamed for an outage: the last one to begin
- * before it, or else the first one after. TIMELINE_NO_CAUSE if there is none. `hit` has the
- * services of each incident. */
+/* The main event of the incident that the recorder blamed for an outage. If that is not known, it
+ * is the last one to begin before it, or else the first one after. TIMELINE_NO_CAUSE if there is
+ * none. `hit` has the services of each incident. */
 static size_t service_outages_find_recorded(const struct incidents *incidents,
 					    const struct map *hit, const char *service,
 					    const struct availability_outage *outage)
@@ -41,19 +41,20 @@ static size_t service_outages_find_recorded(const struct incidents *incidents,
 						      outage->from_ms + AFTER_MS) };
 	const size_t end = sorted_find(&last, incidents->items, incidents->count, sizeof(last),
 				       service_outages_compare_starts);
-	size_t found = TIMELINE_NO_CAUSE;
+	const struct incident *found = NULL;
 	for (size_t i = end; i-- > 0 && end - i <= RECORDED_TRIED;) {
 		const struct incident *incident = &incidents->items[i];
 		const struct incident_log_entry *entry = incident->recorded;
-		if (entry == NULL || incident->planned != outage->planned ||
-		    incident_log_until_ms(entry) <= outage->from_ms ||
+		if (entry == NULL || incident_log_until_ms(entry) <= outage->from_ms ||
 		    map_get(&hit[i], service) == MAP_NONE)
 			continue;
-		found = incident->main;
-		if (incident->from_ms <= outage->from_ms + BEFORE_MS)
-			break;
+		if (same_text(entry->id, outage->incident))
+			return incident->main;
+		if (incident->planned == outage->planned &&
+		    (found == NULL || found->from_ms > outage->from_ms + BEFORE_MS))
+			found = incident;
 	}
-	return found;
+	return found == NULL ? TIMELINE_NO_CAUSE : found->main;
 }
 
 /* The event of an incident that took an entity down during an outage; or TIMELINE_NO_CAUSE. */

@@ -122,6 +122,7 @@ static void index_incidents_add(struct codec *c, const struct saved_history *sav
 		struct incident_log_entry entry =
 			i < all->count ? incident_log_describe(&all->items[i], all->arena)
 				       : incident_log_describe_rest(all);
+		entry.sees_outages = all->sees_outages;
 		codec_flag(c, true);
 		index_incidents_code(c, &entry, all->arena);
 	}

@@ -59,6 +59,7 @@ struct availability_outage {
 	size_t counts_len; /* so much of the cause has the counts of failed requests */
 	int64_t diagnosed_ms; /* how long the recorder had this cause for it; 0: it had none */
 	size_t event; /* availability.event when it began */
+	const char *incident; /* the id of the one that a recorder charged it to, or NULL */
 	char cause[AVAILABILITY_CAUSE_SIZE];
 };
 

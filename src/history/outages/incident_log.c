@@ -89,7 +89,6 @@ struct incident_log_entry incident_log_describe_rest(const struct live_incidents
 						       all->arena),
 		.costs = all->unclaimed,
 		.is_standing = true,
-		.sees_outages = all->sees_outages,
 	};
 }
 
@@ -150,9 +149,18 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 				     const struct service_cost *cost, int64_t at_ms)
 {
 	size_t index = map_get(&incident_log->latest_outages, cost->service);
-	struct incident_log_outage latest = { .from_ms = 0 };
+	struct incident_log_outage latest = { .earlier = MAP_NONE };
 	if (index != MAP_NONE)
 		latest = *incident_log_outage_at(incident_log, index);
+	/* The diagnosis that ends an outage can list the incident that takes over first. */
+	if (latest.earlier != MAP_NONE && cost->down_to_ms <= latest.from_ms) {
+		struct incident_log_outage *ended =
+			incident_log_outage_at(incident_log, latest.earlier);
+		if (ended->from_ms == cost->down_from_ms) {
+			ended->to_ms = cost->down_to_ms;
+			ended->is_open = false;
+		}
+	}
 	if (cost->down_from_ms != latest.from_ms) {
 		if (cost->down_to_ms <= latest.to_ms && cost->down_from_ms < latest.from_ms)
 			return;

@@ -30,7 +30,7 @@ struct incident_log_entry {
 	enum severity peak;
 	bool is_withdrawn;
 	bool is_standing;
-	bool sees_outages; /* only from incident_log_describe_rest() */
+	bool sees_outages; /* as its diagnosis did; the caller of incident_log_describe() sets it */
 	bool is_cut; /* `to_ms` is only where the recording of it ends */
 	int64_t seen_ms;
 	int64_t from_ms;
@@ -94,10 +94,10 @@ incident_log_outage_at(const struct incident_log *incident_log, size_t index)
 	return (struct incident_log_outage *)incident_log->outages.items + index;
 }
 
-/* Whether it has hit a service, and its recorder kept the outages. */
+/* Whether its recorder kept the outages, so that its start and its costs are final. */
 static inline bool incident_log_has_outages(const struct incident_log_entry *entry)
 {
-	return entry->services.count > 0 && entry->costs->down_from_ms >= 0;
+	return entry->services.count > 0 ? entry->costs->down_from_ms >= 0 : entry->sees_outages;
 }
 
 static inline int64_t incident_log_until_ms(const struct incident_log_entry *entry)

@@ -67,6 +67,7 @@ static void watched_outages_append(struct walk *w, struct availability_outage ou
 		last->open = true; /* see availability_is_continued() */
 	} else if (continues) {
 		exact_ms += last->to_ms - last->from_ms;
+		last->incident = outage.incident;
 		outage = *last;
 		w->outages.count--;
 	}
@@ -115,6 +116,7 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 			watched_outages_describe(&w->service->outages, part);
 		if (!watched_outages_is_confirmed(recorded, &outage))
 			continue;
+		outage.incident = recorded->id;
 		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
 		if (!outage.planned)
 			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);
