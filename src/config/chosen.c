@@ -160,8 +160,7 @@ static bool chosen_complete_followed(const struct choice *choice, struct arena *
 		struct follow *follow = chosen->clusters[i].follow;
 		if (follow == NULL)
 			continue;
-		if (follow->ca_file == NULL)
-			follow->ca_file = choice->follow_ca_file;
+		follow->ca_file = text_or(follow->ca_file, choice->follow_ca_file);
 		if (follow->user != NULL || login == NULL)
 			continue;
 		if (first == NULL && !follow_read_login(follow, login, arena, err))

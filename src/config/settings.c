@@ -388,27 +388,24 @@ static void settings_print_keys(const struct settings *settings, FILE *out)
 /* Maximum number of words that are not options. */
 static size_t settings_max_args(unsigned command)
 {
-	switch (command) {
-	case FOR_ACK:
-	case FOR_FIX:
-	case FOR_DEMO:
-	case FOR_REHEARSE:
-	case FOR_EVENTS:
-	case FOR_REPORT:
-	case FOR_HANDOVER:
-	case FOR_REPLAY: return 1;
-	case FOR_CONFIG:
-	case FOR_DIFF: return 2;
-	case FOR_INCIDENT: return 3;
-	case FOR_CONSOLE:
-	case FOR_SNAPSHOT:
-	case FOR_CHECK:
-	case FOR_REVIEW:
-	case FOR_JOB:
-	case FOR_EXPLAIN:
-	case FOR_DO: return SETTINGS_ARGS_MAX;
-	default: return 0;
+	static const struct {
+		unsigned commands;
+		size_t most;
+	} limits[] = {
+		{ FOR_ACK | FOR_FIX | FOR_DEMO | FOR_REHEARSE | FOR_EVENTS | FOR_REPORT |
+			  FOR_HANDOVER | FOR_REPLAY,
+		  1 },
+		{ FOR_CONFIG | FOR_DIFF, 2 },
+		{ FOR_INCIDENT, 3 },
+		{ FOR_CONSOLE | FOR_SNAPSHOT | FOR_CHECK | FOR_REVIEW | FOR_JOB | FOR_EXPLAIN |
+			  FOR_DO,
+		  SETTINGS_ARGS_MAX },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(limits); i++) {
+		if ((limits[i].commands & command) != 0)
+			return limits[i].most;
 	}
+	return 0;
 }
 
 /* The dialect is also a matter of personal habit, like $EDITOR. */
@@ -764,18 +761,20 @@ void settings_print(const struct settings *settings, unsigned command, FILE *out
 		"enable it\n# from: %s\nallow-exec = %s\n\n",
 		text_or(settings->exec_refused_by, DEFAULT_ORIGIN),
 		settings->exec_refused_by == NULL ? "yes" : "no");
-	if ((command & FOR_SCREEN) != 0)
+	if ((command & FOR_SCREEN) != 0) {
 		settings_print_keys(settings, out);
-	for (size_t i = 0; i < settings->command_count && (command & FOR_SCREEN) != 0; i++)
-		settings_print_command(out, &settings->commands[i]);
+		for (size_t i = 0; i < settings->command_count; i++)
+			settings_print_command(out, &settings->commands[i]);
+	}
 	for (size_t i = 0; i < settings->job_count && (command & FOR_JOB) != 0; i++)
 		settings_print_job(out, &settings->jobs[i]);
-	bool own = (command & (FOR_DEMO | FOR_REHEARSE)) == 0;
-	for (size_t i = 0; i < settings->cluster_count && own; i++) {
+	if ((command & (FOR_DEMO | FOR_REHEARSE)) != 0)
+		return;
+	for (size_t i = 0; i < settings->cluster_count; i++) {
 		if (i > 0)
 			fputc('\n', out);
 		settings_print_cluster(out, &settings->clusters[i]);
 	}
-	for (size_t i = 0; own && i < settings->clusters[0].application_count; i++)
+	for (size_t i = 0; i < settings->clusters[0].application_count; i++)
 		settings_print_application(out, &settings->clusters[0].applications[i]);
 }

@@ -90,7 +90,7 @@ static bool targets_add_target(struct reading *r, struct targets *targets, const
 				    sizeof(*targets->items));
 	struct cluster_config *config = &targets->items[targets->count++];
 	*config = (struct cluster_config){
-		.name = name != NULL ? name : arena_strdup(r->arena, target),
+		.name = arena_strdup(r->arena, text_or(name, target)),
 	};
 	config->values[CLUSTER_LABELS] = *labels;
 	config->values[CLUSTER_FOLLOW] = (struct cluster_value){
@@ -225,8 +225,8 @@ static bool targets_read_file(const char *path, struct arena *arena, struct targ
 	struct bytes text = { 0 };
 	bool ok = whole_file_read(path, TARGETS_FILE_MAX, &raw, err) &&
 		  decode_whole(text_or(raw.data, ""), raw.len, TARGETS_FILE_MAX, &text, err) &&
-		  targets_read(text.len > 0 ? text.data : "", text.len, arena_strdup(arena, path),
-			       arena, targets, err);
+		  targets_read(text_or(text.data, ""), text.len, arena_strdup(arena, path), arena,
+			       targets, err);
 	bytes_done(&raw);
 	bytes_done(&text);
 	return ok;
