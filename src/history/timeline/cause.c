@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/map.h"
@@ -82,8 +83,14 @@ struct finder {
 
 static bool cause_is_action(enum timeline_kind kind)
 {
-	return kind == TIMELINE_START || kind == TIMELINE_STOP || kind == TIMELINE_PROMOTE ||
-	       kind == TIMELINE_DEMOTE || kind == TIMELINE_RELOAD;
+	return KIND_IN(kind,
+		       KIND(START) | KIND(STOP) | KIND(PROMOTE) | KIND(DEMOTE) | KIND(RELOAD));
+}
+
+/* `at` may be TIMELINE_NO_CAUSE, or a map's MAP_NONE. */
+static bool cause_has_kind(const struct finder *f, size_t at, enum timeline_kind kind)
+{
+	return at != TIMELINE_NO_CAUSE && f->events[at].kind == kind;
 }
 
 static size_t cause_first_near(const struct finder *f, size_t at)
@@ -99,12 +106,11 @@ static bool cause_is_near(const struct finder *f, size_t at, size_t i)
 	return i < f->count && f->events[i].at_ms - f->events[at].at_ms <= HAPROXY_LAG_MS;
 }
 
-/* Finds an event of the kind and node shortly before or after `at`. */
-static size_t cause_find_near(const struct finder *f, size_t at, enum timeline_kind kind,
-			      const char *node)
+/* Finds an event of one of the kinds on the node, shortly before or after `at`. */
+static size_t cause_find_near(const struct finder *f, size_t at, uint64_t kinds, const char *node)
 {
 	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		if (f->events[i].kind == kind && same_text(f->events[i].node, node))
+		if (KIND_IN(f->events[i].kind, kinds) && same_text(f->events[i].node, node))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -164,8 +170,7 @@ static size_t cause_find_attribute(const struct finder *f, size_t at)
 		const struct timeline_event *before = &f->events[i];
 		if (!same_text(before->node, event->node))
 			continue;
-		if (before->kind == TIMELINE_NODE_JOINED ||
-		    before->kind == TIMELINE_PACEMAKER_STARTED)
+		if (KIND_IN(before->kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)))
 			return i;
 		if (cause_is_action(before->kind))
 			return before->cause != TIMELINE_NO_CAUSE ? before->cause : i;
@@ -268,7 +273,7 @@ static size_t cause_find_earlier_report(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	const size_t last = f->earlier[at];
-	if (last == TIMELINE_NO_CAUSE || f->events[last].kind != TIMELINE_SERVER_DOWN ||
+	if (!cause_has_kind(f, last, TIMELINE_SERVER_DOWN) ||
 	    event->at_ms - f->events[last].at_ms <= HAPROXY_LAG_MS)
 		return TIMELINE_NO_CAUSE;
 	for (size_t i = cause_first_suspect(f, at, SUSPECTED_STARTS); cause_is_near(f, at, i);
@@ -284,9 +289,8 @@ static size_t cause_find_server(struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
 	size_t last = f->earlier[at];
-	int64_t up_ms = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_SERVER_UP
-				? f->events[last].at_ms
-				: INT64_MIN;
+	int64_t up_ms =
+		cause_has_kind(f, last, TIMELINE_SERVER_UP) ? f->events[last].at_ms : INT64_MIN;
 	const char *const keys[] = { SUSPECTED_NODES, SUSPECTED_DATABASE, event->backend };
 	size_t first = TIMELINE_NO_CAUSE;
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
@@ -362,9 +366,7 @@ static size_t cause_find_backend_return(const struct finder *f, size_t at)
 	if (cause != TIMELINE_NO_CAUSE || f->events[at].kind != TIMELINE_BACKEND_UP)
 		return cause;
 	const size_t down = cause_find_server_down(f, at);
-	return down != TIMELINE_NO_CAUSE && f->events[down].kind == TIMELINE_BACKEND_DOWN
-		       ? down
-		       : TIMELINE_NO_CAUSE;
+	return cause_has_kind(f, down, TIMELINE_BACKEND_DOWN) ? down : TIMELINE_NO_CAUSE;
 }
 
 /* Requests fail until HAProxy notices that a node is lost, or that a server of their backend is down. */
@@ -389,13 +391,9 @@ static size_t cause_find_failed_requests(const struct finder *f, size_t at)
 static size_t cause_find_link(const struct finder *f, size_t at)
 {
 	const struct timeline_event *event = &f->events[at];
-	for (size_t i = cause_first_near(f, at); cause_is_near(f, at, i); i++) {
-		if (KIND_IN(f->events[i].kind, KINDS_LOSS) &&
-		    (same_text(event->peer, f->events[i].node) ||
-		     same_text(event->node, f->events[i].node)))
-			return i;
-	}
-	return TIMELINE_NO_CAUSE;
+	const size_t of_peer = cause_find_near(f, at, KINDS_LOSS, event->peer);
+	const size_t of_node = cause_find_near(f, at, KINDS_LOSS, event->node);
+	return MIN(of_peer, of_node);
 }
 
 /* After a failure the cluster acts for the resource and for what depends on it: by one decision or, if decisions are unknown, at about the
@@ -428,8 +426,7 @@ static bool cause_is_over(const struct finder *f, const struct trigger *trigger,
 {
 	const struct trigger *newest = &f->triggers[0];
 	size_t last = f->earlier[at];
-	return f->events[at].kind == TIMELINE_STOP && last != TIMELINE_NO_CAUSE &&
-	       f->events[last].kind == TIMELINE_START &&
+	return f->events[at].kind == TIMELINE_STOP && cause_has_kind(f, last, TIMELINE_START) &&
 	       f->events[last].at_ms > f->events[trigger->at].at_ms &&
 	       f->events[newest->at].at_ms > f->events[last].at_ms &&
 	       f->events[newest->at].at_ms <= f->events[at].began_ms + SLACK_MS;
@@ -486,8 +483,8 @@ static struct trigger *cause_find_own_change(struct finder *f, size_t at)
 static size_t cause_find_move(const struct finder *f, size_t at)
 {
 	size_t last = f->earlier[at];
-	bool moved = f->events[at].kind == TIMELINE_START && last != TIMELINE_NO_CAUSE &&
-		     f->events[last].kind == TIMELINE_STOP &&
+	bool moved = f->events[at].kind == TIMELINE_START &&
+		     cause_has_kind(f, last, TIMELINE_STOP) &&
 		     f->events[at].began_ms - f->events[last].at_ms <= PAUSE_MS;
 	return moved ? last : TIMELINE_NO_CAUSE;
 }
@@ -504,8 +501,8 @@ static size_t cause_find_lost_location(const struct finder *f, size_t at)
 	for (int n = 0; n < EARLIER_MAX && i != TIMELINE_NO_CAUSE && f->events[i].kind != end;
 	     n++, i = f->earlier[i]) {
 		size_t last = map_get(&f->presence, f->events[i].node);
-		if (f->events[i].kind == event->kind && last != MAP_NONE && last > i &&
-		    f->events[last].kind == TIMELINE_NODE_LOST &&
+		if (f->events[i].kind == event->kind &&
+		    cause_has_kind(f, last, TIMELINE_NODE_LOST) && last > i &&
 		    !same_text(f->events[i].node, event->node) &&
 		    event->began_ms - f->events[last].at_ms <= FENCING_MS)
 			return last;
@@ -520,7 +517,7 @@ static size_t cause_find_coming_stop(const struct finder *f, size_t at, const ch
 	for (size_t i = f->next_stop[at];
 	     i < f->count && f->events[i].at_ms - f->events[at].at_ms <= CHANGE_MS;
 	     i = f->next_stop[i]) {
-		if (node == NULL || same_text(f->events[i].node, node))
+		if (same_or_any(node, f->events[i].node))
 			return i;
 	}
 	return TIMELINE_NO_CAUSE;
@@ -569,7 +566,7 @@ static size_t cause_find_failure(struct finder *f, size_t at)
 	const struct timeline_event *before = &f->events[last == TIMELINE_NO_CAUSE ? at : last];
 	/* The connection to a remote node fails when that node is lost, and a monitor if its resource has ended. */
 	if ((event->flags & TIMELINE_CONNECTION) != 0)
-		cause = cause_find_near(f, at, TIMELINE_NODE_LOST, event->resource);
+		cause = cause_find_near(f, at, KIND(NODE_LOST), event->resource);
 	else if (before->kind == TIMELINE_STOP && before->severity == SEVERITY_WARNING)
 		cause = last;
 	/* The reaction to a failure can fail, too. */
@@ -600,7 +597,7 @@ static size_t cause_find_unstopped(const struct finder *f, size_t at)
 		const struct timeline_event *before = &f->events[i];
 		if (i == at || !same_text(before->node, node))
 			continue;
-		if (before->kind == TIMELINE_NODE_JOINED || before->kind == TIMELINE_NODE_LOST)
+		if (KIND_IN(before->kind, KIND(NODE_JOINED) | KIND(NODE_LOST)))
 			return TIMELINE_NO_CAUSE;
 		if ((before->flags & TIMELINE_DID_NOT_STOP) != 0)
 			return i;
@@ -617,8 +614,7 @@ static size_t cause_find_unfenced_loss(const struct finder *f, size_t at)
 		return TIMELINE_NO_CAUSE;
 	size_t last =
 		cause_find_before(f, at, KIND(NODE_LOST) | KIND(FENCED), event->node, FENCING_MS);
-	bool is_lost = last != TIMELINE_NO_CAUSE && f->events[last].kind == TIMELINE_NODE_LOST;
-	return is_lost ? last : TIMELINE_NO_CAUSE;
+	return cause_has_kind(f, last, TIMELINE_NODE_LOST) ? last : TIMELINE_NO_CAUSE;
 }
 
 /* A node is fenced because it was lost, because a resource could not be stopped there, or for a failure just before if the cluster is
@@ -627,7 +623,7 @@ static size_t cause_find_fencing(const struct finder *f, size_t at)
 {
 	const char *node = f->events[at].node;
 	size_t last = map_get(&f->presence, node);
-	if (last != MAP_NONE && f->events[last].kind == TIMELINE_NODE_LOST &&
+	if (cause_has_kind(f, last, TIMELINE_NODE_LOST) &&
 	    f->events[at].at_ms - f->events[last].at_ms <= LOST_MS)
 		return last;
 	size_t cause = cause_find_unstopped(f, at);
@@ -642,7 +638,7 @@ static size_t cause_find_loss(const struct finder *f, size_t at)
 	size_t fenced = cause_find_before(f, at, KIND(FENCED), f->events[at].node, PAUSE_MS);
 	if (fenced != TIMELINE_NO_CAUSE)
 		return fenced;
-	size_t near = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
+	size_t near = cause_find_near(f, at, KIND(FENCED), f->events[at].node);
 	size_t unstopped = cause_find_unstopped(f, at);
 	/* A fence device can take much longer to confirm than to cut the power. */
 	if (unstopped != TIMELINE_NO_CAUSE &&
@@ -720,7 +716,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		return cause;
 	case TIMELINE_PACEMAKER_STOPPED:
 		/* A node that learns of its own fencing stops Pacemaker. */
-		cause = cause_find_near(f, at, TIMELINE_FENCED, f->events[at].node);
+		cause = cause_find_near(f, at, KIND(FENCED), f->events[at].node);
 		if (cause == TIMELINE_NO_CAUSE)
 			cause_add_trigger(f, at, at);
 		return cause;
@@ -756,7 +752,7 @@ static size_t cause_find_of_event(struct finder *f, size_t at)
 		cause = cause_find_server_down(f, at);
 		return cause != TIMELINE_NO_CAUSE
 			       ? cause
-			       : cause_find_near(f, at, TIMELINE_NODE_JOINED, event->node);
+			       : cause_find_near(f, at, KIND(NODE_JOINED), event->node);
 	default:
 		/* The cluster did not decide on a stop that happened by itself. */
 		if (!cause_is_action(event->kind))
@@ -775,6 +771,15 @@ static size_t cause_find_first(size_t *above, size_t at)
 	return at;
 }
 
+/* Makes `at` the event of `key`, and returns the one that it replaces. A key of NULL has none. */
+static size_t cause_chain(struct map *heads, const char *key, size_t at)
+{
+	const size_t replaced = map_get(heads, key);
+	if (key != NULL)
+		map_set(heads, key, at);
+	return replaced;
+}
+
 /* Thousands of resources may change at once: no event may search those of all others. */
 static void cause_link_resources(struct finder *f)
 {
@@ -783,14 +788,11 @@ static void cause_link_resources(struct finder *f)
 	f->later = xreallocarray(NULL, f->count + 1, sizeof(*f->later));
 	f->above = xreallocarray(NULL, f->count + 1, sizeof(*f->above));
 	for (size_t i = 0; i < f->count; i++) {
-		const char *resource = f->events[i].resource;
-		f->earlier[i] = map_get(&last, resource);
+		f->earlier[i] = cause_chain(&last, f->events[i].resource, i);
 		f->later[i] = TIMELINE_NO_CAUSE;
 		f->above[i] = i;
 		if (f->earlier[i] != MAP_NONE)
 			f->later[f->earlier[i]] = i;
-		if (resource != NULL)
-			map_set(&last, resource, i);
 	}
 	map_done(&last);
 }
@@ -801,17 +803,11 @@ static void cause_link_servers(struct finder *f)
 	struct map last = { 0 };
 	f->earlier_in_backend = xcalloc(f->count + 1, sizeof(*f->earlier_in_backend));
 	f->next_suspect = xcalloc(f->count + 1, sizeof(*f->next_suspect));
-	for (size_t i = 0; i < f->count; i++) {
-		const char *backend = f->events[i].backend;
-		f->earlier_in_backend[i] = map_get(&last, backend);
-		if (backend != NULL)
-			map_set(&last, backend, i);
-	}
+	for (size_t i = 0; i < f->count; i++)
+		f->earlier_in_backend[i] = cause_chain(&last, f->events[i].backend, i);
 	for (size_t i = f->count; i-- > 0;) {
 		const char *key = cause_suspect_key(f, &last, &f->events[i]);
-		f->next_suspect[i] = map_get(&f->first_suspects, key);
-		if (key != NULL)
-			map_set(&f->first_suspects, key, i);
+		f->next_suspect[i] = cause_chain(&f->first_suspects, key, i);
 	}
 	map_done(&last);
 }

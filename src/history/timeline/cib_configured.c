@@ -65,38 +65,65 @@ static const char *cib_configured_keep(struct reading *r)
 	return kept;
 }
 
+/* How an element of the configuration is listed. */
+enum element_class {
+	CLASS_OTHER = 0,
+	CLASS_RESOURCE, /* without members */
+	CLASS_GROUP,
+	CLASS_CLONE,
+	CLASS_SHELL, /* it only holds other elements */
+	CLASS_REFERENCE, /* a part whose id refers to another element */
+	CLASS_PART, /* it is described with the element around it */
+};
+
+static enum element_class cib_configured_class(int word)
+{
+	static const enum element_class classes[SW_COUNT] = {
+		[SW_PRIMITIVE] = CLASS_RESOURCE,
+		[SW_TEMPLATE] = CLASS_RESOURCE,
+		[SW_GROUP] = CLASS_GROUP,
+		[SW_CLONE] = CLASS_CLONE,
+		[SW_MASTER] = CLASS_CLONE,
+		[SW_BUNDLE] = CLASS_CLONE,
+		[SW_OPERATIONS] = CLASS_SHELL,
+		[SW_CLUSTER_PROPERTY_SET] = CLASS_SHELL,
+		[SW_INSTANCE_ATTRIBUTES] = CLASS_SHELL,
+		[SW_META_ATTRIBUTES] = CLASS_SHELL,
+		[SW_UTILIZATION] = CLASS_SHELL,
+		[SW_OBJ_REF] = CLASS_REFERENCE,
+		[SW_RESOURCE_REF] = CLASS_REFERENCE,
+		[SW_ROLE] = CLASS_REFERENCE,
+		[SW_EXPRESSION] = CLASS_PART,
+		[SW_DATE_EXPRESSION] = CLASS_PART,
+		[SW_RSC_EXPRESSION] = CLASS_PART,
+		[SW_OP_EXPRESSION] = CLASS_PART,
+		[SW_LIFETIME] = CLASS_PART,
+		[SW_RESOURCE_SET] = CLASS_PART,
+		[SW_DOCKER] = CLASS_PART,
+		[SW_PODMAN] = CLASS_PART,
+		[SW_RKT] = CLASS_PART,
+	};
+	return word == XML_WORD_UNKNOWN ? CLASS_OTHER : classes[word];
+}
+
 static bool cib_configured_has_members(int word)
 {
-	return word == SW_GROUP || word == SW_CLONE || word == SW_MASTER || word == SW_BUNDLE;
+	const enum element_class class = cib_configured_class(word);
+	return class == CLASS_GROUP || class == CLASS_CLONE;
 }
 
 static bool cib_configured_is_owner(int word)
 {
-	return word == SW_PRIMITIVE || word == SW_TEMPLATE || cib_configured_has_members(word);
-}
-
-static bool cib_configured_is_shell(int word)
-{
-	return word == SW_OPERATIONS || word == SW_CLUSTER_PROPERTY_SET ||
-	       word == SW_INSTANCE_ATTRIBUTES || word == SW_META_ATTRIBUTES ||
-	       word == SW_UTILIZATION;
-}
-
-/* Whether the id of such an element refers to another one. */
-static bool cib_configured_is_reference(int word)
-{
-	return word == SW_OBJ_REF || word == SW_RESOURCE_REF || word == SW_ROLE;
+	return cib_configured_class(word) == CLASS_RESOURCE || cib_configured_has_members(word);
 }
 
 /* Whether an element is described as a part of the one around it. The rule of a set decides about its pairs, and is listed on its own. */
 static bool cib_configured_is_part(const struct element *element)
 {
-	int word = element->word;
-	return cib_configured_is_reference(word) ||
-	       (word == SW_RULE && !cib_configured_is_shell(element->parent->word)) ||
-	       word == SW_EXPRESSION || word == SW_DATE_EXPRESSION || word == SW_RSC_EXPRESSION ||
-	       word == SW_OP_EXPRESSION || word == SW_LIFETIME || word == SW_RESOURCE_SET ||
-	       word == SW_DOCKER || word == SW_PODMAN || word == SW_RKT;
+	const enum element_class class = cib_configured_class(element->word);
+	if (element->word == SW_RULE)
+		return cib_configured_class(element->parent->word) != CLASS_SHELL;
+	return class == CLASS_PART || class == CLASS_REFERENCE;
 }
 
 /* The name that another attribute gives to the attribute "value"; NULL: none, or `a` is another attribute. */
@@ -195,8 +222,8 @@ static struct configured_hash cib_configured_describe(struct bytes *out,
 		const char *name = a->word == SW_TYPE && !has_type
 					   ? ""
 					   : cib_configured_label(a->word, a->name);
-		bool is_reference =
-			part && a->word == SW_ID && cib_configured_is_reference(element->word);
+		bool is_reference = part && a->word == SW_ID &&
+				    cib_configured_class(element->word) == CLASS_REFERENCE;
 		if (a->word != SW_ID || is_reference)
 			cib_configured_hash_attribute(&hash, a, open);
 		if (name[0] == '\0' && !is_reference)
@@ -268,8 +295,7 @@ static void cib_configured_note_owner(struct reading *r, const struct element *e
 	} else if (cib_configured_is_owner(word) && id != NULL) {
 		frame->owned_by = OWNED_BY_RESOURCE;
 		frame->owner = id;
-		frame->cloned =
-			frame->cloned || word == SW_CLONE || word == SW_MASTER || word == SW_BUNDLE;
+		frame->cloned = frame->cloned || cib_configured_class(word) == CLASS_CLONE;
 		if (frame->unit == NULL && word != SW_PRIMITIVE)
 			frame->unit = id;
 		if (word == SW_PRIMITIVE)
@@ -322,7 +348,7 @@ static void cib_configured_add_element(struct reading *r, const struct element *
 		.bans = cib_configured_is_ban(element),
 		.owner = frame->owner,
 		.owned_by = frame->owned_by,
-		.shell = cib_configured_is_shell(element->word),
+		.shell = cib_configured_class(element->word) == CLASS_SHELL,
 		.parent = frame->item,
 		.hash = cib_configured_describe(&r->text, element, false),
 	};

@@ -134,9 +134,7 @@ static const char *cib_read_reason(const struct cib_reader *r, const struct reco
 				   int32_t status)
 {
 	const char *reason = cib_read_attribute(r, source, SW_EXIT_REASON);
-	if (reason != NULL && reason[0] != '\0')
-		return reason;
-	return status == EXEC_TIMEOUT ? "timed out" : NULL;
+	return text_if_empty(reason, status == EXEC_TIMEOUT ? "timed out" : NULL);
 }
 
 static const struct member *cib_read_find_node(const struct state *state, const char *name)

@@ -125,7 +125,7 @@ static struct signs log_boots_find_signs(const struct reported *reported)
 		enum timeline_kind kind = event->kind;
 		if (KIND_IN(kind, KIND(NODE_JOINED) | KIND(PACEMAKER_STARTED)))
 			node_times_add(&signs.returns, event->node, event->at_ms, kind);
-		if (kind == TIMELINE_PACEMAKER_STARTED || kind == TIMELINE_PACEMAKER_STOPPED)
+		if (KIND_IN(kind, KIND(PACEMAKER_STARTED) | KIND(PACEMAKER_STOPPED)))
 			node_times_add(&signs.runs, event->node, event->at_ms, kind);
 		else if (KIND_IN(kind, KINDS_GONE))
 			node_times_add(&signs.ends, event->node, event->at_ms, kind);

@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/num.h"
@@ -27,6 +28,17 @@ static size_t log_line_left(const struct rest *r)
 	return (size_t)(r->end - r->s);
 }
 
+static struct slice log_line_rest(const struct rest *r)
+{
+	return slice_between(r->s, r->end);
+}
+
+/* The next character, or NUL at the end. */
+static char log_line_peek(const struct rest *r)
+{
+	return r->s < r->end ? *r->s : '\0';
+}
+
 /* As strchr(3), without a call for each byte of a log. */
 static inline bool log_line_is_among(char c, const char *set)
 {
@@ -37,7 +49,7 @@ static inline bool log_line_is_among(char c, const char *set)
 
 static bool log_line_read_char(struct rest *r, char c)
 {
-	if (r->s == r->end || *r->s != c)
+	if (log_line_peek(r) != c)
 		return false;
 	r->s++;
 	return true;
@@ -45,7 +57,7 @@ static bool log_line_read_char(struct rest *r, char c)
 
 static void log_line_skip_blanks(struct rest *r)
 {
-	while (r->s < r->end && (*r->s == ' ' || *r->s == '\t'))
+	while (log_line_peek(r) == ' ' || log_line_peek(r) == '\t')
 		r->s++;
 }
 
@@ -67,7 +79,7 @@ static int log_line_read_fraction(struct rest *r)
 	if (log_line_left(r) < 2 || (*r->s != '.' && *r->s != ',') ||
 	    !isdigit((unsigned char)r->s[1]))
 		return 0;
-	for (r->s++; r->s < r->end && isdigit((unsigned char)*r->s); r->s++, digits++) {
+	for (r->s++; ascii_is_digit(log_line_peek(r)); r->s++, digits++) {
 		if (digits < 3)
 			ms = ms * 10 + (*r->s - '0');
 	}
@@ -84,7 +96,7 @@ static bool log_line_read_clock(struct rest *r, int64_t *ms, bool *has_fraction)
 	    !log_line_read_digits(r, 2, &minute) || !log_line_read_char(r, ':') ||
 	    !log_line_read_digits(r, 2, &second) || hour > 23 || minute > 59 || second > 60)
 		return false;
-	*has_fraction = r->s < r->end && (*r->s == '.' || *r->s == ',');
+	*has_fraction = log_line_peek(r) == '.' || log_line_peek(r) == ',';
 	*ms = (hour * 60 + minute) * CLOCK_MINUTE_MS + second * 1000 + log_line_read_fraction(r);
 	return true;
 }
@@ -167,10 +179,8 @@ static void log_line_read_zone_name(struct rest *r, struct log_line *out)
 	};
 	log_line_skip_blanks(r);
 	log_line_read_zone(r, out);
-	struct slice name = { r->s, 0 };
-	while (r->s < r->end && *r->s != ' ')
-		r->s++;
-	name.len = (size_t)(r->s - name.s);
+	const struct slice name = slice_before(log_line_rest(r), " ");
+	r->s += name.len;
 	for (size_t i = 0; i < ARRAY_SIZE(zones); i++) {
 		if (!slice_is(name, zones[i].name))
 			continue;
@@ -251,8 +261,7 @@ static struct slice log_line_read_word(struct rest *r, const char *ends)
 static void log_line_skip_bracket(struct rest *r, char open, char close)
 {
 	log_line_skip_blanks(r);
-	const char *end =
-		r->s < r->end && *r->s == open ? memchr(r->s, close, log_line_left(r)) : NULL;
+	const char *end = log_line_peek(r) == open ? memchr(r->s, close, log_line_left(r)) : NULL;
 	if (end != NULL)
 		r->s = end + 1;
 }
@@ -335,7 +344,7 @@ static void log_line_read_level(struct rest *r, struct log_line *out)
 	word = log_line_read_word(&at, ":");
 	/* "web_start_0:812:stderr [ … ]" does not begin with a function. */
 	if (!log_line_is_function(word) || !log_line_read_char(&at, ':') ||
-	    log_line_left(&at) == 0 || !isspace((unsigned char)*at.s))
+	    !isspace((unsigned char)log_line_peek(&at)))
 		return;
 	log_line_skip_blanks(&at);
 	*r = at;
@@ -351,7 +360,7 @@ static void log_line_read_haproxy(struct rest *r, struct log_line *out)
 	const struct slice level =
 		slice_trim_right(slice_trim_left(slice_between(r->s, at.s), " \t["), "]");
 	log_line_skip_blanks(&at);
-	if (at.s < at.end && isdigit((unsigned char)*at.s))
+	if (ascii_is_digit(log_line_peek(&at)))
 		log_line_read_word(&at, "(");
 	const char *before = at.s;
 	log_line_skip_bracket(&at, '(', ')');
@@ -395,7 +404,7 @@ static bool log_line_skip_front(struct rest *r)
 		r->s++;
 	const char *priority = r->s;
 	log_line_skip_bracket(r, '<', '>');
-	if (r->s == priority || log_line_left(r) < 2 || memcmp(r->s, "1 ", 2) != 0)
+	if (r->s == priority || !slice_begins(log_line_rest(r), "1 "))
 		return false;
 	r->s += 2;
 	return true;
@@ -406,7 +415,7 @@ static bool log_line_skip_front(struct rest *r)
 static bool log_line_skip_grep(struct rest *r)
 {
 	while (r->s < r->end && *r->s != ' ') {
-		if (strchr(":-", *r->s++) != NULL && r->s < r->end && isalnum((unsigned char)*r->s))
+		if (strchr(":-", *r->s++) != NULL && isalnum((unsigned char)log_line_peek(r)))
 			return true;
 	}
 	return false;
@@ -421,7 +430,7 @@ static bool log_line_is_whole(struct rest at)
 	log_line_read_word(&at, "");
 	log_line_read_word(&at, "[:");
 	log_line_skip_blanks(&at);
-	return at.s < at.end && (*at.s == '[' || *at.s == ':');
+	return log_line_peek(&at) == '[' || log_line_peek(&at) == ':';
 }
 
 /* Skips the time of the line itself, in front of which a central log or a tool has put its own, and maybe its host. */
@@ -505,8 +514,7 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 {
 	out->program = log_line_read_word(r, "[:");
 	/* "daemon.notice crmd[1147]: " */
-	if (r->s < r->end && *r->s == ' ' &&
-	    memchr(out->program.s, '.', out->program.len) != NULL) {
+	if (log_line_peek(r) == ' ' && memchr(out->program.s, '.', out->program.len) != NULL) {
 		out->level = log_level_named(slice_after(out->program, "."));
 		out->program = log_line_read_word(r, "[:");
 	}
@@ -519,7 +527,7 @@ static bool log_line_read_program(struct rest *r, struct log_line *out, bool rfc
 		log_line_skip_blanks(r);
 		/* "-", or "[timeQuality tzKnown=\"1\"][origin ip=\"192.0.2.1\"]" */
 		log_line_read_char(r, '-');
-		for (const char *at = NULL; r->s != at && r->s < r->end && *r->s == '[';) {
+		for (const char *at = NULL; r->s != at && log_line_peek(r) == '[';) {
 			at = r->s;
 			log_line_skip_bracket(r, '[', ']');
 		}
@@ -554,7 +562,7 @@ static bool log_line_read_times(struct rest *r, struct log_line *out, bool *rfc5
 	}
 	*bare = log_line_skip_collector(r, begin);
 	/* A table with the host in a column of its own is no log. */
-	if (!*bare && r->s < r->end && *r->s == ',')
+	if (!*bare && log_line_peek(r) == ',')
 		return false;
 	if (!*bare) {
 		log_line_skip_own_time(r);
@@ -620,13 +628,12 @@ static bool log_line_read_writer(struct rest *r, struct log_line *out, bool rfc5
 		return true;
 	}
 	/* `journalctl --no-hostname` */
-	if (out->host.len > 1 && out->host.s[out->host.len - 1] == ':') {
+	if (out->host.len > 1 && slice_ends(out->host, ":")) {
 		r->s = out->host.s;
 		out->host.len = 0;
 	}
 	/* corosync 1 names no host: "corosync [TOTEM ] A processor failed" */
-	if (slice_is(out->host, "corosync") && log_line_left(r) > 1 && r->s[0] == ' ' &&
-	    r->s[1] == '[') {
+	if (slice_is(out->host, "corosync") && slice_begins(log_line_rest(r), " [")) {
 		out->program = out->host;
 		out->host.len = 0;
 		return true;
@@ -641,7 +648,7 @@ static bool log_line_read_message(struct rest *r, struct log_line *out)
 	if (memchr(out->program.s, '(', out->program.len) == NULL)
 		log_line_read_level(r, out);
 	log_line_read_haproxy(r, out);
-	const struct slice text = { r->s, log_line_left(r) };
+	const struct slice text = log_line_rest(r);
 	out->text = slice_before(text, " | ");
 	out->details = slice_after(slice_skip(text, out->text.len), " | ");
 	/* Without the rest of this pipeline, the password in it could not be recognized. */
@@ -678,8 +685,7 @@ static enum log_level log_line_priority_level(struct slice line)
 bool log_line_split(const char *line, size_t len, struct log_line *out)
 {
 	/* Editors and Windows add blanks at the end. */
-	while (len > 0 && isspace((unsigned char)line[len - 1]))
-		len--;
+	len = slice_trim_right((struct slice){ line, len }, SLICE_WHITESPACE).len;
 	struct rest r = { line, line + len };
 	bool rfc5424 = log_line_skip_front(&r);
 	bool bare = log_line_read_day(&r, out);

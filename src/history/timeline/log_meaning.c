@@ -14,6 +14,7 @@
 #include "base/find_text.h"
 #include "base/hash.h"
 #include "base/host.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
@@ -101,8 +102,7 @@ static void log_meaning_set_subjects(struct log_meaning *meaning, struct arena *
 			meaning->operation = arena_strndup(arena, parts.task, parts.task_len);
 	}
 	/* "probe", "10s-interval monitor" */
-	if (meaning->operation != NULL && (strcmp(meaning->operation, "probe") == 0 ||
-					   strstr(meaning->operation, "monitor") != NULL))
+	if (same_text(meaning->operation, "probe") || text_contains(meaning->operation, "monitor"))
 		meaning->operation = "monitor";
 }
 

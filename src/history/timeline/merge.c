@@ -130,7 +130,7 @@ static void merge_add_report(struct arena *arena, struct group *group,
 	group->best.text = is_better ? event->text : known.text;
 	group->best.vague = is_better ? event->vague : known.vague;
 	group->best.resource =
-		is_better || known.resource == NULL ? event->resource : known.resource;
+		is_better ? event->resource : text_or(known.resource, event->resource);
 	group->best.settings =
 		text_or(group->best.settings, text_or(known.settings, event->settings));
 	merge_keep_own(arena, group, &known, event);
@@ -236,8 +236,7 @@ static const char *merge_sentence(struct reported *reported, const struct report
 {
 	const char *node = text_or(e->node, "?");
 	const bool proxy = merge_is_of_proxy(e->kind);
-	if (e->kind == TIMELINE_CONFIGURATION || e->kind == TIMELINE_ACTION ||
-	    e->kind == TIMELINE_CLIENTS_FAILED)
+	if (KIND_IN(e->kind, KIND(CONFIGURATION) | KIND(ACTION) | KIND(CLIENTS_FAILED)))
 		return e->text;
 	if (e->kind == TIMELINE_ATTRIBUTE)
 		return arena_printf(reported->arena, "attribute %s on %s: %s", e->subject, node,

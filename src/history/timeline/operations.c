@@ -149,8 +149,7 @@ static bool operations_is_reload(const struct reported_operation *before,
 				 const struct reported_operation *now)
 {
 	return before->digest != NULL && now->digest != NULL && before->restart_digest != NULL &&
-	       now->restart_digest != NULL && before->digest != now->digest &&
-	       before->restart_digest == now->restart_digest;
+	       before->digest != now->digest && before->restart_digest == now->restart_digest;
 }
 
 static void operations_note_start(struct instance *instance, const struct reported_operation *o)
@@ -196,8 +195,8 @@ static int64_t operations_unseen_ms(const struct instance *instance,
 	for (size_t i = 0; i < instance->watches->count; i++) {
 		const struct reported_event *e = watches[i];
 		int64_t *last_ms = e->watch == WATCH_ENDS ? &ended_ms : &begun_ms;
-		if ((e->node == NULL || same_text(e->node, o->node)) &&
-		    (e->resource == NULL || same_text(e->resource, o->resource) ||
+		if (same_or_any(e->node, o->node) &&
+		    (same_or_any(e->resource, o->resource) ||
 		     same_text(e->resource,
 			       reported_entity(instance->reported, o->resource)->unit)) &&
 		    e->at_ms <= o->ended_ms && e->at_ms > *last_ms)
@@ -283,22 +282,21 @@ static void operations_note_failure(struct instance *instance, const struct repo
 	static const struct {
 		const char *name;
 		unsigned flags; /* of its failure */
+		bool begins; /* what explains a failed start explains its failure, too */
 	} tasks[] = {
-		[OPERATION_START] = { "start", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START },
-		[OPERATION_STOP] = { "stop", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_STOP },
-		[OPERATION_PROMOTE] = { "promote", TIMELINE_ATTEMPT | TIMELINE_NOT_PROMOTED },
-		[OPERATION_DEMOTE] = { "demote", TIMELINE_ATTEMPT | TIMELINE_NOT_DEMOTED },
-		[OPERATION_RELOAD] = { "reload", TIMELINE_ATTEMPT },
-		[OPERATION_PROBE] = { "probe", TIMELINE_PROBED },
-		[OPERATION_MONITOR] = { "monitor", 0 },
-		[OPERATION_MIGRATE_TO] = { "migration", TIMELINE_ATTEMPT },
-		[OPERATION_MIGRATE_FROM] = { "migration",
-					     TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START },
+		[OPERATION_START] = { "start", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START, true },
+		[OPERATION_STOP] = { "stop", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_STOP, false },
+		[OPERATION_PROMOTE] = { "promote", TIMELINE_ATTEMPT | TIMELINE_NOT_PROMOTED, true },
+		[OPERATION_DEMOTE] = { "demote", TIMELINE_ATTEMPT | TIMELINE_NOT_DEMOTED, false },
+		[OPERATION_RELOAD] = { "reload", TIMELINE_ATTEMPT, true },
+		[OPERATION_PROBE] = { "probe", TIMELINE_PROBED, false },
+		[OPERATION_MONITOR] = { "monitor", 0, false },
+		[OPERATION_MIGRATE_TO] = { "migration", TIMELINE_ATTEMPT, false },
+		[OPERATION_MIGRATE_FROM] = { "migration", TIMELINE_ATTEMPT | TIMELINE_DID_NOT_START,
+					     true },
 	};
 	bool not_running = o->task == OPERATION_MONITOR && o->result == RESULT_NOT_RUNNING;
-	bool begins = o->task == OPERATION_START || o->task == OPERATION_PROMOTE ||
-		      o->task == OPERATION_RELOAD || o->task == OPERATION_MIGRATE_FROM;
-	enum timeline_kind kind = begins ? TIMELINE_START : TIMELINE_FAILURE;
+	enum timeline_kind kind = tasks[o->task].begins ? TIMELINE_START : TIMELINE_FAILURE;
 	bool late = o->has_timed_out;
 	const struct clue_question question = {
 		.kind = not_running ? TIMELINE_STOP : kind,

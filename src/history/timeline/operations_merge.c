@@ -281,8 +281,7 @@ static void operations_add_report(struct reported_operation *best,
 	if (known.reason != NULL && o->reason != NULL)
 		best->reason = strlen(o->reason) > strlen(known.reason) ? o->reason : known.reason;
 	/* A log without the agent's lines has its first error as the reason. */
-	if (best->first_error != NULL && best->reason != NULL &&
-	    strstr(best->reason, best->first_error) != NULL)
+	if (best->first_error != NULL && text_contains(best->reason, best->first_error))
 		best->first_error = NULL;
 }
 

@@ -137,7 +137,7 @@ static void own_actions_add_event(const struct own_action *action, struct arena 
 	VEC_ADD(events, struct timeline_event, .at_ms = at_ms, .began_ms = at_ms,
 		.within_ms = is_plausible ? 0 : first->earlier_ms + first->later_ms,
 		.kind = TIMELINE_ACTION, .severity = change_kind_severity(TIMELINE_ACTION),
-		.node = note->node[0] == '\0' ? NULL : note->node, .subject = note->command,
+		.node = text_if_empty(note->node, NULL), .subject = note->command,
 		.text = action_note_sentence(note, arena),
 		.headline = action_note_summary(note, arena), .action = note,
 		.source = first->source, .source_count = action->count, .raw = first->raw,

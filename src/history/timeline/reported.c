@@ -19,6 +19,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "diagnosis/wording/configured.h"
 #include "model/cib.h"
@@ -75,7 +76,7 @@ const char *reported_task_name(enum operation_task task)
 bool reported_task(const char *name, size_t len, enum operation_task *task)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(tasks); i++) {
-		if (len == strlen(tasks[i].name) && memcmp(name, tasks[i].name, len) == 0) {
+		if (slice_is((struct slice){ name, len }, tasks[i].name)) {
 			*task = tasks[i].task;
 			return true;
 		}
@@ -111,7 +112,7 @@ int64_t reported_instant(struct reported *reported, int64_t local_ms)
 const char *reported_fencing_tool(const char *client, size_t len)
 {
 	static const char tool[] = "stonith_admin";
-	return len >= sizeof(tool) - 1 && memcmp(client, tool, sizeof(tool) - 1) == 0 ? tool : NULL;
+	return slice_begins((struct slice){ client, len }, tool) ? tool : NULL;
 }
 
 struct log_quote reported_quote(struct reported *reported, const char *line, size_t len,
@@ -134,21 +135,19 @@ struct reported_event *reported_add(struct reported *reported, enum timeline_kin
 const char *reported_decision(struct reported *reported, const char *key, size_t len,
 			      int32_t *expected)
 {
-	const char *end = key == NULL ? NULL : key + len;
-	const char *colons[3];
+	/* "ACTION:TRANSITION:RESULT:UUID" */
+	const struct slice from_transition = slice_after((struct slice){ key, len }, ":");
+	const struct slice from_result = slice_after(from_transition, ":");
+	const struct slice uuid = slice_after(from_result, ":");
 	int64_t result;
-	for (size_t i = 0; i < ARRAY_SIZE(colons); i++) {
-		const char *from = i == 0 ? key : colons[i - 1] + 1;
-		colons[i] = key == NULL ? NULL : memchr(from, ':', (size_t)(end - from));
-		if (colons[i] == NULL)
-			return NULL;
-	}
-	if (num_i64_bytes(colons[1] + 1, (size_t)(colons[2] - colons[1] - 1), 0, 255, &result))
+	if (uuid.s == NULL)
+		return NULL;
+	if (num_i64_bytes(from_result.s, slice_before(from_result, ":").len, 0, 255, &result))
 		*expected = (int32_t)result;
 	char decision[96];
-	int wrote =
-		snprintf(decision, sizeof(decision), "%.*s%.*s", (int)(colons[1] - colons[0] - 1),
-			 colons[0] + 1, (int)(end - colons[2]), colons[2]);
+	int wrote = snprintf(decision, sizeof(decision), "%.*s:%.*s",
+			     (int)slice_before(from_transition, ":").len, from_transition.s,
+			     (int)uuid.len, uuid.s);
 	return wrote > 0 && wrote < (int)sizeof(decision)
 		       ? reported_name(reported, decision, (size_t)wrote)
 		       : NULL;
@@ -222,7 +221,7 @@ bool reported_is_timeout(const char *result)
 /* Returns NULL for "". */
 static const char *reported_keep(struct reported *reported, const char *s)
 {
-	return s == NULL || s[0] == '\0' ? NULL : reported_text(reported, s);
+	return reported_text(reported, text_if_empty(s, NULL));
 }
 
 void reported_set_change(struct reported *reported, struct reported_event *event,
@@ -320,7 +319,7 @@ struct clue_reasons reported_reasons(const struct reported *reported,
 	for (size_t i = 0; i < count; i++) {
 		const char *line = clues[i]->quote.line;
 		/* The clue is the same line in plainer words. */
-		if (first_error != NULL && line != NULL && strstr(line, first_error) != NULL)
+		if (first_error != NULL && text_contains(line, first_error))
 			first_error = NULL;
 		/* systemd only sums up what the service has logged. */
 		if (first_error != NULL && clues[i]->service != NULL)

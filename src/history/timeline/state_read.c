@@ -817,8 +817,7 @@ static struct section *state_read_parse(struct last *last, const struct source *
 		return collector_parse(collector_for(from->section), from, text, len, NULL, err);
 	if (last->status == NULL)
 		last->status = next_status_new();
-	struct section *section = next_status_read(last->status, from, text, len, err);
-	return section == NULL ? NULL : section_ref(section);
+	return section_ref(next_status_read(last->status, from, text, len, err));
 }
 
 /* Makes a document the one that is being read, and the last of its source. */
@@ -890,12 +889,13 @@ bool state_reader_read(struct state_reader *r, const struct saved_document *docu
 	if (document->form == SAVED_STATUS)
 		r->changed = 0;
 	/* HAProxy has many rows: the answer before shows how much memory they need. */
-	if (document->form == SAVED_HAPROXY && seen_ms != CLOCK_UNKNOWN)
+	const bool is_watched_table = document->form == SAVED_HAPROXY && seen_ms != CLOCK_UNKNOWN;
+	if (is_watched_table)
 		from.last = last->section;
 	struct section *section = state_read_parse(last, &from, text, len, err);
 	if (section == NULL)
 		return false;
-	if (document->form == SAVED_HAPROXY && seen_ms != CLOCK_UNKNOWN)
+	if (is_watched_table)
 		next_haproxy_begin(&last->table, section);
 	r->has_offset =
 		document->form == SAVED_STATUS &&

@@ -38,7 +38,8 @@
 
 /* The order in which documents are read: node names and time zones are needed first. */
 enum turn {
-	TURN_NODELIST = 0,
+	TURN_NONE = 0, /* it is not read */
+	TURN_NODELIST,
 	TURN_CIB,
 	TURN_FENCING,
 	TURN_STATE,
@@ -47,7 +48,7 @@ enum turn {
 	TURN_ACTIONS,
 	TURN_NOTES,
 	TURN_EDITS,
-	TURN_NONE,
+	TURN_COUNT,
 };
 
 struct zone_of_node {
@@ -85,22 +86,23 @@ struct made {
 
 static enum turn timeline_turn(const struct saved_document *document)
 {
-	switch (document->form) {
-	case SAVED_COROSYNC_CONF: return TURN_NODELIST;
-	case SAVED_CIB: return TURN_CIB;
-	case SAVED_FENCING: return TURN_FENCING;
-	case SAVED_STATUS:
-	case SAVED_COROSYNC:
-	case SAVED_HAPROXY:
-	case SAVED_CONFIGURATION: return TURN_STATE;
-	case SAVED_JOURNAL: return TURN_JOURNAL;
-	case SAVED_LOG:
-	case SAVED_COROSYNC_LOG: return TURN_LOG;
-	case SAVED_ACTIONS: return TURN_ACTIONS;
-	case SAVED_NETWORK:
-		return same_text(document->source, ACTION_NOTE_DOCUMENT) ? TURN_NOTES : TURN_EDITS;
-	default: return TURN_NONE;
-	}
+	static const enum turn turns[SAVED_FORM_COUNT] = {
+		[SAVED_COROSYNC_CONF] = TURN_NODELIST,
+		[SAVED_CIB] = TURN_CIB,
+		[SAVED_FENCING] = TURN_FENCING,
+		[SAVED_STATUS] = TURN_STATE,
+		[SAVED_COROSYNC] = TURN_STATE,
+		[SAVED_HAPROXY] = TURN_STATE,
+		[SAVED_CONFIGURATION] = TURN_STATE,
+		[SAVED_JOURNAL] = TURN_JOURNAL,
+		[SAVED_LOG] = TURN_LOG,
+		[SAVED_COROSYNC_LOG] = TURN_LOG,
+		[SAVED_ACTIONS] = TURN_ACTIONS,
+		[SAVED_NETWORK] = TURN_EDITS,
+	};
+	if (document->form == SAVED_NETWORK && same_text(document->source, ACTION_NOTE_DOCUMENT))
+		return TURN_NOTES;
+	return turns[document->form];
 }
 
 /* Whether a document is read. Logs that end before the span are not needed; of the states before it only the last one is, to
@@ -132,14 +134,14 @@ static void timeline_add_note(struct timeline_maker *m, const char *text)
 
 static void timeline_order_documents(struct timeline_maker *m)
 {
-	struct vec turns[TURN_NONE] = { { 0 } };
+	struct vec turns[TURN_COUNT] = { { 0 } };
 	for (size_t i = 0; i < m->saved->document_count; i++) {
 		const enum turn turn = timeline_turn(&m->saved->documents[i]);
 		if (turn != TURN_NONE && timeline_is_wanted(m, i))
 			VEC_PUSH(&turns[turn], uint32_t, (uint32_t)i);
 	}
 	m->order = xcalloc(m->saved->document_count, sizeof(*m->order));
-	for (enum turn turn = TURN_NODELIST; turn < TURN_NONE; turn++) {
+	for (enum turn turn = TURN_NODELIST; turn < TURN_COUNT; turn++) {
 		VEC_FOREACH (const uint32_t, at, &turns[turn])
 			m->order[m->count++] = *at;
 		vec_done(&turns[turn]);
@@ -332,7 +334,7 @@ static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct
 	if (turn == TURN_STATE)
 		return timeline_read_state(m, at, err);
 	bool ok = saved_history_read(m->saved, at, &text, err);
-	if (!ok && text.len > 0 && (turn == TURN_JOURNAL || turn == TURN_LOG)) {
+	if (!ok && text.len > 0 && saved_form_is_log(document->form)) {
 		timeline_add_note(m, arena_printf(m->reported.arena,
 						  "%s; only the intact data was read", err->text));
 		ok = true;
@@ -651,8 +653,7 @@ static void timeline_find_log_zone(struct timeline_maker *m)
 		return;
 	for (size_t i = m->count; i-- > 0;) {
 		enum saved_form form = m->saved->documents[m->order[i]].form;
-		if ((form == SAVED_LOG || form == SAVED_COROSYNC_LOG || form == SAVED_JOURNAL) &&
-		    timeline_match_inputs(m, m->order[i]))
+		if (saved_form_is_log(form) && timeline_match_inputs(m, m->order[i]))
 			return;
 	}
 }
@@ -687,7 +688,7 @@ struct timeline *timeline_make(const struct saved_history *saved, const struct t
 	timeline_note_privates(&maker);
 	timeline_read_until(&maker, TURN_STATE, INT64_MAX);
 	timeline_find_log_zone(&maker);
-	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
+	timeline_read_until(&maker, TURN_COUNT, INT64_MAX);
 	return timeline_finish(&maker);
 }
 
@@ -706,7 +707,7 @@ struct timeline *timeline_make_indexed(const struct saved_history *saved,
 	VEC_FOREACH (const char *const, note, &notes)
 		timeline_add_note(&maker, *note);
 	vec_done(&notes);
-	timeline_read_until(&maker, TURN_NONE, INT64_MAX);
+	timeline_read_until(&maker, TURN_COUNT, INT64_MAX);
 	request_events_add(&maker.reported, saved, index->requests,
 			   span->since_ms - TIMELINE_COUNTERS_MS,
 			   span->until_ms == CLOCK_UNKNOWN ? INT64_MAX : span->until_ms);
