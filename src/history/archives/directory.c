@@ -20,6 +20,7 @@
 #include "base/files/unpack.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "history/archives/archive.h"
 #include "history/archives/input_detect.h"
 #include "history/archives/intake.h"
@@ -200,7 +201,7 @@ static void directory_walk(struct directory_state *state, struct saved_list *lis
 	const struct dirent *entry;
 	while ((entry = readdir(dir)) != NULL) {
 		char below[PATH_MAX];
-		if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
+		if (text_is_choice(".|..", entry->d_name))
 			continue;
 		if (state->seen++ >= FILES_MAX) {
 			store_note(list, "the directory has too many files: only %d were read",

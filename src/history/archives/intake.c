@@ -41,11 +41,6 @@ bool intake_choose_form(unsigned kinds, enum saved_form *form)
 	return false;
 }
 
-static bool intake_unnamed_is_log(enum saved_form form)
-{
-	return form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG;
-}
-
 /* If there are logs with known names, only another *.log to which a cluster daemon writes is useful: reports also hold
  * extracts. */
 static bool intake_unnamed_is_daemon_log(const char *path, const char *data, size_t len)
@@ -66,7 +61,7 @@ struct unnamed_known intake_find_known(const struct saved_list *list)
 {
 	struct unnamed_known known = { .has_log = false };
 	VEC_FOREACH (const struct saved_document, document, &list->documents) {
-		known.has_log = known.has_log || intake_unnamed_is_log(document->form);
+		known.has_log = known.has_log || saved_form_is_log(document->form);
 		known.has_state = known.has_state || document->form == SAVED_CIB ||
 				  (document->form == SAVED_STATUS && !document->is_text);
 	}

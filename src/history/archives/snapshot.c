@@ -76,8 +76,8 @@ static void snapshot_read_nodes(const json_t *cluster, struct pacemaker *status,
 		const char *type = snapshot_get_text(node, "type");
 		nodes[i].name = snapshot_get_text(node, "name");
 		nodes[i].id = snapshot_get_text(node, "id");
-		for (int t = 0; type != NULL && t < PCMK_NODE_TYPE_COUNT; t++) {
-			if (strcmp(type, pcmk_node_type_name((enum pcmk_node_type)t)) == 0)
+		for (int t = 0; t < PCMK_NODE_TYPE_COUNT; t++) {
+			if (same_text(type, pcmk_node_type_name((enum pcmk_node_type)t)))
 				nodes[i].type = (enum pcmk_node_type)t;
 		}
 	}
@@ -112,12 +112,12 @@ static void snapshot_read_resources(const json_t *cluster, struct pacemaker *sta
 		const char *role = snapshot_get_text(resource, "role");
 		snapshot_read_members(resource, pcmk_resource_details, &all[i]);
 		all[i].id = snapshot_get_text(resource, "id");
-		for (int k = 0; kind != NULL && k < PCMK_KIND_COUNT; k++) {
-			if (strcmp(kind, pcmk_kind_name((enum pcmk_kind)k)) == 0)
+		for (int k = 0; k < PCMK_KIND_COUNT; k++) {
+			if (same_text(kind, pcmk_kind_name((enum pcmk_kind)k)))
 				all[i].kind = (enum pcmk_kind)k;
 		}
-		for (int r = 0; role != NULL && r < PCMK_ROLE_COUNT; r++) {
-			if (strcmp(role, pcmk_role_name((enum pcmk_role)r)) == 0)
+		for (int r = 0; r < PCMK_ROLE_COUNT; r++) {
+			if (same_text(role, pcmk_role_name((enum pcmk_role)r)))
 				all[i].role = (enum pcmk_role)r;
 		}
 		const char **nodes = arena_array(arena, json_array_size(on), sizeof(*nodes));
@@ -175,7 +175,7 @@ static void snapshot_put_cell(struct bytes *out, const json_t *row, const char *
 		return;
 	}
 	bytes_append_string(out, "\"");
-	for (const char *s = json_is_string(value) ? json_string_value(value) : ""; *s != '\0'; s++)
+	for (const char *s = text_or(json_string_value(value), ""); *s != '\0'; s++)
 		bytes_append(out, *s == '"' ? "\"\"" : s, *s == '"' ? 2 : 1);
 	bytes_append_string(out, "\",");
 }
@@ -183,8 +183,8 @@ static void snapshot_put_cell(struct bytes *out, const json_t *row, const char *
 static int snapshot_row_type(const json_t *row)
 {
 	const char *type = snapshot_get_text(row, "type");
-	for (int i = 0; type != NULL && i < HAP_TYPE_COUNT; i++) {
-		if (strcmp(hap_type_name((enum hap_type)i), type) == 0)
+	for (int i = 0; i < HAP_TYPE_COUNT; i++) {
+		if (same_text(hap_type_name((enum hap_type)i), type))
 			return i;
 	}
 	return -1;
@@ -280,7 +280,7 @@ static bool snapshot_was_read(const json_t *cluster, const char *name)
 	{
 		const char *state = snapshot_get_text(source, "state");
 		if (state != NULL && same_text(snapshot_get_text(source, "name"), name))
-			return strcmp(state, "ok") == 0 || strcmp(state, "stale") == 0;
+			return text_is_choice("ok|stale", state);
 	}
 	return false;
 }

@@ -200,7 +200,7 @@ static bool digest_is_near(const struct digest *digest, const struct digest_entr
 			   const char *node)
 {
 	return llabs(digest->at_ms - entry->at_ms) <= NEAR_MS &&
-	       (entry->node == NULL || node == NULL || strcmp(entry->node, node) == 0);
+	       (entry->node == NULL || same_or_any(node, entry->node));
 }
 
 /* Puts the scheduler's reaction, and output that comes after the result, into the summary of their

@@ -9,6 +9,8 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/text.h"
+
 /* Mail programs wrap lines at a width between these. */
 #define MAIL_WIDTH_MIN 70
 #define MAIL_WIDTH_MAX 80
@@ -124,7 +126,7 @@ static void paste_split_untimed(struct slice line, struct log_line *parts)
 	if (slice_begins(line, "(") && paste_begins_with_level(paste_next_word(line)))
 		line = paste_next_word(line);
 	log_line_split_message(line, false, parts);
-	tagged = tagged != NULL ? tagged : paste_tag_program(parts->text);
+	tagged = text_or(tagged, paste_tag_program(parts->text));
 	if (tagged != NULL)
 		parts->program = slice_of(tagged);
 }
@@ -189,8 +191,7 @@ void paste_split(struct slice line, struct paste_line *out)
 /* A line without the marks of a quoted mail, "> > ", and without blanks at its end. */
 static struct slice paste_unquote(struct slice line)
 {
-	while (line.len > 0 && isspace((unsigned char)line.s[line.len - 1]))
-		line.len--;
+	line = slice_trim_right(line, SLICE_WHITESPACE);
 	return slice_begins(line, ">") ? slice_trim_left(line, "> ") : line;
 }
 
@@ -251,7 +252,7 @@ void paste_add(struct paste *paste, struct slice text)
 	const bool is_rest = paste_is_rest(paste, &line);
 	if (is_rest && !paste->wrap.within_words)
 		bytes_append(&paste->held, " ", 1);
-	if (!is_rest && paste->held.len > 0)
+	if (!is_rest)
 		paste_flush(paste);
 	if (!is_rest && (own.len > width || !paste_is_entry(&line))) {
 		paste->take(paste->user, &line);

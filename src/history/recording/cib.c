@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/xml/edit.h"
 #include "base/xml/span.h"
@@ -80,7 +81,7 @@ static void cib_mask(struct xml_element *element, const struct map *private_name
 	static const char *const free_texts[] = { "description", "exit-reason" };
 	const char *value = xml_edit_get(element, "value");
 	const char *name = text_or(xml_edit_get(element, "name"), cib_get(element, "attribute"));
-	if (value != NULL && value[0] != '\0' && !cib_is_own_attribute(element, name, value) &&
+	if (!text_is_empty(value) && !cib_is_own_attribute(element, name, value) &&
 	    (secret_is_pair(name, strlen(name), value, strlen(value)) ||
 	     map_get(private_names, name) != MAP_NONE))
 		xml_edit_set(element, "value", CIB_MASK);
@@ -111,6 +112,13 @@ static bool cib_is_node_specific(struct xml_span resource)
 {
 	return xml_span_attribute(resource, " container=\"").s != NULL ||
 	       xml_span_attribute(resource, " shutdown-lock=\"").s != NULL;
+}
+
+/* Whether this entry of a resource gives the agent for its folded probes. `known` has the ids that
+ * already have such an entry. */
+static bool cib_is_first_plain(struct xml_span resource, const char *id, const struct map *known)
+{
+	return id[0] != '\0' && map_get(known, id) == MAP_NONE && !cib_is_node_specific(resource);
 }
 
 /* Copies the id of an element; "" if it has none that fits. */
@@ -156,10 +164,10 @@ static void cib_fold_node(struct xml_span history, struct map *known, struct are
 		cib_read_id(at, id);
 		bool folds = map_get(known, id) != MAP_NONE && cib_is_probed_only(at);
 		if (folds)
-			bytes_printf(&probed, "%s%s", probed.len == 0 ? "" : " ", id);
+			bytes_join(&probed, " ", "%s", id);
 		else
 			xml_span_put(history.s, at.end, &others);
-		if (id[0] != '\0' && map_get(known, id) == MAP_NONE && !cib_is_node_specific(at))
+		if (cib_is_first_plain(at, id, known))
 			map_add(known, arena_strdup(arena, id), 1);
 		history.s = at.end;
 	}
@@ -344,7 +352,7 @@ static void cib_find_agents(struct xml_span cib, struct map *agents, struct aren
 	char id[ID_SIZE];
 	for (; (cib.s = xml_span_find(cib, RESOURCE)) != NULL; cib.s++) {
 		cib_read_id(cib, id);
-		if (id[0] != '\0' && map_get(agents, id) == MAP_NONE && !cib_is_node_specific(cib))
+		if (cib_is_first_plain(cib, id, agents))
 			map_add(agents, arena_strdup(arena, id), (size_t)(cib.s - begin));
 	}
 }
@@ -437,7 +445,7 @@ bool cib_restore(const char *kept, size_t len, struct bytes *out, struct error *
 	struct bytes text = { 0 };
 	size_t added = 0;
 	static const char none[] = RECORDED_CIB_NOT_KNOWN;
-	if (len >= strlen(none) && memcmp(kept, none, strlen(none)) == 0) {
+	if (slice_begins((struct slice){ kept, len }, none)) {
 		int reason = (int)strcspn(kept + strlen(none), "\n");
 		return reason > 2 ? error_set(err, "the CIB was not recorded: %.*s", reason - 2,
 					      kept + strlen(none) + 2)

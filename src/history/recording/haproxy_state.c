@@ -60,13 +60,12 @@ static void haproxy_state_put_fact(const struct csv_record *line, struct bytes *
 {
 	static const char *const facts[] = {
 		"Name:",    "Version:", "Nbthread:", "Nbproc:",      "Process_num:",    "Pid:",
-		"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:"
+		"Maxconn:", "node:",    "Node:",     "description:", "Start_time_sec:", "Stopping:",
+		NULL
 	};
-	for (size_t i = 0; i < ARRAY_SIZE(facts); i++) {
-		if (slice_begins((struct slice){ line->text, line->len }, facts[i])) {
-			bytes_append(out, line->text, line->len);
-			bytes_append(out, "\n", 1);
-		}
+	if (slice_begins_one_of((struct slice){ line->text, line->len }, facts)) {
+		bytes_append(out, line->text, line->len);
+		bytes_append(out, "\n", 1);
 	}
 }
 
@@ -398,19 +397,15 @@ static void haproxy_state_put_age(struct slice since, int64_t at_ms, struct byte
 static bool haproxy_state_put_plain(const struct csv_record *record, int64_t at_ms,
 				    struct bytes *out)
 {
-	const char *end = record->text + record->len;
-	const char *from = record->text; /* the third cell */
-	for (int i = 0; i < COLUMN_SINCE && from != NULL; i++) {
-		from = memchr(from, ',', (size_t)(end - from));
-		from = from == NULL ? NULL : from + 1;
-	}
-	if (from == NULL || record->quotes)
+	struct slice rest = { record->text, record->len };
+	for (int i = 0; i < COLUMN_SINCE; i++)
+		rest = slice_after(rest, ",");
+	if (rest.s == NULL || record->quotes)
 		return false;
-	const char *to = memchr(from, ',', (size_t)(end - from));
-	to = to == NULL ? end : to;
-	bytes_append(out, record->text, (size_t)(from - record->text));
-	haproxy_state_put_age(slice_between(from, to), at_ms, out);
-	bytes_append(out, to, (size_t)(end - to));
+	const struct slice since = slice_before(rest, ",");
+	bytes_append(out, record->text, record->len - rest.len);
+	haproxy_state_put_age(since, at_ms, out);
+	bytes_append(out, rest.s + since.len, rest.len - since.len);
 	bytes_append(out, "\n", 1);
 	return true;
 }

@@ -16,6 +16,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/request_meters.h"
 #include "history/recording/cib.h"
@@ -403,7 +404,7 @@ static void recorder_note_lost(struct recorder *recorder, struct record_time now
 	if ((source->lost && source->off == off) || !recorder_prepare_source(recorder, now, source))
 		return;
 	source->off = off;
-	reason = reason[0] == '\0' ? "no response" : reason;
+	reason = text_if_empty(reason, "no response");
 	writer_note(recorder->writer, now, RECORD_LOST, source->number, reason, strlen(reason),
 		    &recorder->out);
 	source->lost = true;
@@ -509,5 +510,5 @@ void recorder_tick(struct recorder *recorder, struct record_time now)
 
 const char *recorder_error(const struct recorder *recorder)
 {
-	return recorder->error.text[0] == '\0' ? NULL : recorder->error.text;
+	return text_if_empty(recorder->error.text, NULL);
 }

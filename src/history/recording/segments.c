@@ -110,8 +110,9 @@ bool segments_find(const char *path, char out[static PATH_MAX])
 	if (segments_has(path))
 		return true;
 	DIR *dir = opendir(path);
-	const struct dirent *entry;
-	while (dir != NULL && (entry = readdir(dir)) != NULL) {
+	if (dir == NULL)
+		return false;
+	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
 		if (entry->d_name[0] == '.' ||
 		    snprintf(below, sizeof(below), "%s/%s", path, entry->d_name) >=
 			    (int)sizeof(below) ||
@@ -123,8 +124,7 @@ bool segments_find(const char *path, char out[static PATH_MAX])
 		memcpy(out, below, sizeof(below));
 		found++;
 	}
-	if (dir != NULL)
-		closedir(dir);
+	closedir(dir);
 	return found == 1;
 }
 

@@ -406,9 +406,7 @@ bool stream_feed(struct stream *stream, const char *data, size_t len, struct err
 	bytes_consume(&stream->pending, at);
 	if (own.text[0] == '\0')
 		return true;
-	if (err != NULL)
-		*err = own;
-	return false;
+	return error_set(err, "%s", own.text);
 }
 
 void stream_disconnected(struct stream *stream)

@@ -18,6 +18,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "history/recording/record.h"
 #include "history/recording/scanner.h"
@@ -225,7 +226,7 @@ struct tail *tail_open(const char *dir, struct error *err)
 	tail->last = tail_find_newer(tail, &why);
 	if (tail->last != NULL)
 		return tail;
-	error_set(err, "%s", why.text[0] == '\0' ? "there is no recording" : why.text);
+	error_set(err, "%s", text_if_empty(why.text, "there is no recording"));
 	tail_free(tail);
 	return NULL;
 }
