@@ -98,7 +98,7 @@ static bool log_window_query_log(const struct source *source, struct arena *aren
 	const char *path = text_or(source->log, "");
 	const char *const found[] = { "sh", "-c", FIND_LOG, "holter", path, NULL };
 	const char *const plain[] = {
-		"tail", "-c", TAIL_BYTES, "--", path[0] == '\0' ? PCMK_LOG : path, NULL,
+		"tail", "-c", TAIL_BYTES, "--", text_if_empty(path, PCMK_LOG), NULL,
 	};
 	bool by_sudo = source->sudo || source_goes_by(source, "sudo");
 	const char *const *argv =

@@ -211,7 +211,7 @@ static void node_tools_read_answer(struct build *b, const char *what, char *text
 		strcpy(words, "timed out");
 	else if (failed && words[0] == '\0')
 		strcpy(words, "no response");
-	if (text_has_prefix(what, "sbd-list ") || text_has_prefix(what, "sbd-dump "))
+	if (text_has_prefix_of("sbd-list |sbd-dump ", what))
 		node_tools_read_device(b, what[4] == 'l', what + strlen("sbd-list "), text, status,
 				       words);
 	else if (strcmp(what, "sbd-processes") == 0 && !failed)

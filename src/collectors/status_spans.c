@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "base/slice.h"
 #include "model/pacemaker.h"
 #include "model/tri.h"
 #include "parsers/pacemaker_words.h"
@@ -50,8 +51,7 @@ struct span_finder {
 
 static bool status_spans_begins(const char *at, const char *end, const char *word)
 {
-	const size_t len = strlen(word);
-	return (size_t)(end - at) >= len && memcmp(at, word, len) == 0;
+	return slice_begins(slice_between(at, end), word);
 }
 
 static bool status_spans_is_ascii(const char *text, size_t len)
