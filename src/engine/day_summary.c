@@ -157,8 +157,7 @@ static void day_summary_on_done(void *user, const struct outcome *outcome)
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
 		arena_free(arena);
-		query_end(&summary->query,
-			  outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text,
+		query_end(&summary->query, outcome_complaint(outcome),
 			  outcome->transport == TRANSPORT_TIMEOUT);
 		return;
 	}

@@ -24,6 +24,7 @@
 #include "base/mem.h"
 #include "base/num.h"
 #include "base/program.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/collector.h"
@@ -103,8 +104,7 @@ static const char *const names[] = { EVENTS_WIRE_COLUMNS(X) };
 static bool earlier_events_has_columns(const struct csv_cells *cells)
 {
 	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++) {
-		struct slice cell = csv_cell(cells, i);
-		if (strlen(names[i]) != cell.len || memcmp(names[i], cell.s, cell.len) != 0)
+		if (!slice_is(csv_cell(cells, i), names[i]))
 			return false;
 	}
 	return true;
@@ -243,8 +243,7 @@ static enum severity earlier_events_severity(const char *word)
  * the group's main event. */
 static const char *earlier_events_group(const struct row *row)
 {
-	return row->cells[EVENTS_WIRE_INCIDENT][0] != '\0' ? row->cells[EVENTS_WIRE_INCIDENT]
-							   : row->cells[EVENTS_WIRE_STORY];
+	return text_if_empty(row->cells[EVENTS_WIRE_INCIDENT], row->cells[EVENTS_WIRE_STORY]);
 }
 
 static struct event *earlier_events_add(struct event_list *past, const struct row *row,
@@ -252,10 +251,10 @@ static struct event *earlier_events_add(struct event_list *past, const struct ro
 {
 	const char *subject = row->cells[EVENTS_WIRE_SUBJECT];
 	enum timeline_kind kind = change_kind_find(row->cells[EVENTS_WIRE_KIND]);
-	const char *text = part != EVENT_SUMMARY ? row->cells[EVENTS_WIRE_TEXT]
-			   : row->cells[EVENTS_WIRE_INCIDENT_TOLD][0] != '\0'
-				   ? row->cells[EVENTS_WIRE_INCIDENT_TOLD]
-				   : row->cells[EVENTS_WIRE_TOLD];
+	const char *text = part != EVENT_SUMMARY
+				   ? row->cells[EVENTS_WIRE_TEXT]
+				   : text_if_empty(row->cells[EVENTS_WIRE_INCIDENT_TOLD],
+						   row->cells[EVENTS_WIRE_TOLD]);
 	struct event *event =
 		event_list_add(past, event_kind_for(kind),
 			       earlier_events_severity(row->cells[EVENTS_WIRE_SEVERITY]),
@@ -425,7 +424,7 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 	const struct cluster_config *config = cluster->config;
 	const char *from = config == NULL ? NULL : config->values[CLUSTER_SUDO].origin;
 	const char *line = from == NULL ? NULL : strrchr(from, ':');
-	if (pacemaker->sudo && config != NULL && config->name != NULL && line != NULL) {
+	if (pacemaker->sudo && line != NULL && config->name != NULL) {
 		argv[0] = arena_printf(arena, "--config=%.*s", (int)(line - from), from);
 		argv[1] = arena_printf(arena, "--cluster=%s", config->name);
 		return;

@@ -139,8 +139,7 @@ static void haproxy_asked_follow(void *user, const struct snapshot *snapshot)
 /* Returns a new reference, or NULL. */
 static struct section *haproxy_asked_answer(const struct item *item)
 {
-	return item->query.answer == NULL || item->is_outdated ? NULL
-							       : section_ref(item->query.answer);
+	return item->is_outdated ? NULL : section_ref(item->query.answer);
 }
 
 /* Gives the servers of a source the addresses that its socket's level hides. */

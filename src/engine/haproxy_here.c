@@ -238,24 +238,23 @@ static const char *haproxy_here_readlink(struct arena *arena, const char *dir, c
 	return len <= 0 ? NULL : arena_strndup(arena, target, (size_t)len);
 }
 
+/* NULL unless the socket is a file. `spec` may be NULL. */
+static const char *haproxy_here_socket_path(const char *spec)
+{
+	return text_has_prefix(spec, "unix:/") ? spec + strlen("unix:") : NULL;
+}
+
 /* Whether we may connect to it. In another mount namespace, the same path may be another socket. */
 static bool haproxy_here_is_open(const struct instance *in, const char *spec)
 {
 	if (spec == NULL)
 		return false;
-	const char *path = text_has_prefix(spec, "unix:/") ? spec + strlen("unix:") : NULL;
+	const char *path = haproxy_here_socket_path(spec);
 	if (path == NULL)
 		return !in->apart || in->same_network;
 	return access(path, R_OK | W_OK) == 0 &&
 	       (!in->apart ||
 		same_file_at(path, arena_printf(in->arena, "%s/root%s", in->process, path)));
-}
-
-/* NULL unless it is a file. */
-static const char *haproxy_here_socket_path(const struct candidate *candidate)
-{
-	const char *spec = text_or(candidate->socket.spec, "");
-	return text_has_prefix(spec, "unix:/") ? spec + strlen("unix:") : NULL;
 }
 
 /* A line of /proc/PID/mountinfo. */
@@ -368,7 +367,7 @@ static void haproxy_here_try_sockets(struct instance *in, const struct bytes *en
 	VEC_FOREACH (struct candidate, candidate, &found) {
 		candidate->open = haproxy_here_is_open(in, candidate->socket.spec);
 		haproxy_here_open_in_container(in, candidate);
-		const char *socket = haproxy_here_socket_path(candidate);
+		const char *socket = haproxy_here_socket_path(candidate->socket.spec);
 		candidate->is_absent =
 			socket != NULL && access(socket, F_OK) == -1 && errno == ENOENT;
 		candidate->is_listening = socket != NULL && access(socket, F_OK) == 0;
@@ -389,11 +388,12 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 		bool denied = errno == EACCES;
 		const char *why =
 			arena_printf(in->arena, "cannot read %s: %s", path, strerror(errno));
-		bool absent = errno == ENOENT || errno == ENOTDIR || in->apart;
-		in->has_socket |= !absent;
-		if (!absent && in->process != NULL && text_has_prefix(path, in->process))
+		if (errno == ENOENT || errno == ENOTDIR || in->apart)
+			return;
+		in->has_socket = true;
+		if (in->process != NULL && text_has_prefix(path, in->process))
 			in->unread = why;
-		else if (!absent)
+		else
 			VEC_ADD(in->found, struct haproxy_here, .what = path, .failure = why,
 				.denied = denied);
 		return;
@@ -467,7 +467,7 @@ static const char *haproxy_here_find_admin_socket(const struct instance *in,
 	if (polled->socket.rights == STATS_SOCKET_ADMIN)
 		return NULL;
 	VEC_FOREACH (const struct candidate, one, &in->candidates) {
-		const char *path = haproxy_here_socket_path(one);
+		const char *path = haproxy_here_socket_path(one->socket.spec);
 		if (path != NULL && !one->is_absent && text_is_clean(path) &&
 		    one->socket.rights == STATS_SOCKET_ADMIN &&
 		    strcmp(one->socket.process, polled->socket.process) == 0)
@@ -544,11 +544,11 @@ static struct bytes haproxy_here_read_proc(const struct instance *in, const char
 	size_t len;
 	FILE *file = fopen(arena_printf(in->arena, "%s/%s", in->process, name), "re");
 	bytes_append_string(&text, "");
-	while (file != NULL && text.len < ENVIRONMENT_MAX &&
-	       (len = fread(piece, 1, sizeof(piece), file)) > 0)
+	if (file == NULL)
+		return text;
+	while (text.len < ENVIRONMENT_MAX && (len = fread(piece, 1, sizeof(piece), file)) > 0)
 		bytes_append(&text, piece, len);
-	if (file != NULL)
-		fclose(file);
+	fclose(file);
 	return text;
 }
 
@@ -598,10 +598,11 @@ static bool haproxy_here_has_socket(const struct instance *in, const char *inode
 	const char *directory = arena_printf(in->arena, "%s/fd", in->process);
 	bool has = false;
 	DIR *dir = opendir(directory);
-	for (struct dirent *e; dir != NULL && !has && (e = readdir(dir)) != NULL;)
+	if (dir == NULL)
+		return false;
+	for (struct dirent *e; !has && (e = readdir(dir)) != NULL;)
 		has = same_text(haproxy_here_readlink(in->arena, directory, e->d_name), wanted);
-	if (dir != NULL)
-		closedir(dir);
+	closedir(dir);
 	return has;
 }
 

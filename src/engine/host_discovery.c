@@ -142,6 +142,11 @@ static bool host_discovery_has_reader(const struct host_discovery_host *host)
 	return io_reader_state(host->discovery->scheduler->polling.io, host->name) == READER_SENT;
 }
 
+static bool host_discovery_seeks_haproxy(const struct host_discovery_host *host)
+{
+	return host->is_listed && host->discovery->finds_haproxy;
+}
+
 static bool host_discovery_has_socket(const struct host_discovery_host *host)
 {
 	VEC_FOREACH (const struct rediscovery_source, source, &host->sources) {
@@ -438,7 +443,7 @@ static void host_discovery_take_report(struct host_discovery_host *host,
 	host->discovery->uses_haproxy |= report->uses_haproxy;
 	host->has_pcs_0_10 = report->has_pcs_0_10;
 	host->dialect = report->dialect;
-	if (host->is_listed && host->discovery->finds_haproxy)
+	if (host_discovery_seeks_haproxy(host))
 		host_discovery_take_haproxy(host, report);
 }
 
@@ -447,7 +452,7 @@ static void host_discovery_end_wait(struct host_discovery_host *host, const char
 {
 	host->answered = true;
 	/* A host that is known to have no HAProxy does not get one by failing. */
-	if (failure != NULL && host->is_listed && host->discovery->finds_haproxy && !host->reported)
+	if (failure != NULL && host_discovery_seeks_haproxy(host) && !host->reported)
 		host_discovery_note_error(
 			host, (struct discovered){ .reason = failure,
 						   .expected = true,
@@ -467,8 +472,7 @@ static void host_discovery_ended(void *owner)
 	struct host_discovery_host *host = owner;
 	const struct query_kind *kind = &query_kinds[QUERY_DISCOVERY];
 	host->is_current = host->query.status.state == FETCH_OK;
-	query_want(&host->query,
-		   (host->is_listed && host->discovery->finds_haproxy) || !host->reported);
+	query_want(&host->query, host_discovery_seeks_haproxy(host) || !host->reported);
 	query_set_interval(&host->query,
 			   host_discovery_has_socket(host) ? kind->interval_ms : kind->retry_ms);
 	host_discovery_end_wait(host, host->is_current ? NULL : host->query.status.reason);
@@ -582,7 +586,7 @@ static void host_discovery_prepare(struct host_discovery_host *host)
 	VEC_PUSH(&host->argv, const char *, "-c");
 	VEC_PUSH(&host->argv, const char *, discovery_report_script);
 	VEC_PUSH(&host->argv, const char *, "holter");
-	if (host->is_listed && discovery->finds_haproxy) {
+	if (host_discovery_seeks_haproxy(host)) {
 		VEC_PUSH(&host->argv, const char *, "all");
 		VEC_FOREACH (const char *const, volume, &discovery->volumes)
 			VEC_PUSH(&host->argv, const char *, *volume);

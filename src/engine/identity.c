@@ -228,8 +228,7 @@ static bool identity_socket_text(const struct fact *end, char *out, size_t size)
 {
 	uint32_t words[4];
 	int64_t port;
-	if (end == NULL || end->value == NULL ||
-	    !num_i64_bytes(end->value, strlen(end->value), 1, UINT16_MAX, &port))
+	if (end == NULL || !num_i64(end->value, 1, UINT16_MAX, &port))
 		return false;
 	if (inet_pton(AF_INET, end->key, words) == 1)
 		snprintf(out, size, "%08X:%04X", words[0], (unsigned)port);

@@ -280,7 +280,7 @@ static void mounts_publish(void *user, struct snapshot *snapshot)
 	const struct mounts_asked *asked = user;
 	struct section *section =
 		asked->recorded.poller != NULL ? asked->recorded.answer : asked->section;
-	snapshot->mounts = section == NULL ? NULL : section_ref(section);
+	snapshot->mounts = section_ref(section);
 }
 
 const struct follow_up_kind mounts_follow_up = {

@@ -666,7 +666,7 @@ static struct snapshot_source services_make_source(const struct services_node *n
 		.name = node->name,
 		.host = node->host,
 		.section_kind = SECTION_SERVICES,
-		.section = node->query.answer == NULL ? NULL : section_ref(node->query.answer),
+		.section = section_ref(node->query.answer),
 		.status = node->query.status,
 	};
 }

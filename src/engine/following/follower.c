@@ -263,7 +263,7 @@ static void follower_name_host(struct follower *follower)
 {
 	char clean[128];
 	const char *host = stream_host(follower->stream);
-	text_clean(host[0] != '\0' ? host : follower->options.cluster->follow->host, clean,
+	text_clean(text_if_empty(host, follower->options.cluster->follow->host), clean,
 		   sizeof(clean));
 	snprintf(follower->no_action, sizeof(follower->no_action),
 		 "this console only follows the cluster; to make changes, log in to %s", clean);
@@ -340,9 +340,8 @@ static struct snapshot_source follower_snapshot_source(const struct follower *fo
 		.instance = shown->source.instance,
 		.host = one ? follower->options.cluster->follow->host : NULL,
 		.section_kind = shown->source.section,
-		.section = shown->section == NULL || snapshot_lacks_stats(&shown->status)
-				   ? NULL
-				   : section_ref(shown->section),
+		.section =
+			snapshot_lacks_stats(&shown->status) ? NULL : section_ref(shown->section),
 		.status = shown->status,
 	};
 }
@@ -371,7 +370,7 @@ struct snapshot *follower_snapshot(const struct follower *follower)
 	}
 	if (mounts->status.state == FETCH_OK)
 		snapshot->mounts = section_ref(mounts->section);
-	snapshot->cib = cib->section == NULL ? NULL : section_ref(cib->section);
+	snapshot->cib = section_ref(cib->section);
 	snapshot->cib_status = cib->status;
 	snprintf(snapshot->losses.reason, sizeof(snapshot->losses.reason),
 		 "a recorder does not simulate");

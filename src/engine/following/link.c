@@ -279,7 +279,7 @@ void link_stop(struct link *link)
 
 const char *link_error(const struct link *link)
 {
-	return link->error[0] == '\0' ? NULL : link->error;
+	return text_if_empty(link->error, NULL);
 }
 
 const char *link_own_fault(const struct link *link)

@@ -185,7 +185,7 @@ static const char *replay_state_instance(const struct saved_document *document)
 	static const char prefix[] = "haproxy:";
 	if (document->node == NULL && text_has_prefix(document->source, prefix))
 		return document->source + strlen(prefix);
-	return !text_is_empty(document->node) ? document->node : "haproxy";
+	return text_if_empty(document->node, "haproxy");
 }
 
 static struct replay_state_source *replay_state_find_source(const struct replay_state *state,
@@ -588,11 +588,6 @@ void replay_state_read(struct replay_state *state)
 		;
 }
 
-static struct section *replay_state_section_ref(struct section *section)
-{
-	return section == NULL ? NULL : section_ref(section);
-}
-
 static struct fetch_status replay_state_status(const struct section *section, int64_t confirmed_ms,
 					       const char *reason)
 {
@@ -655,8 +650,7 @@ static struct fetch_status replay_state_source_status(const struct replay_state 
 {
 	if (replay_state_is_off(from))
 		return replay_state_status(NULL, CLOCK_UNKNOWN, from->silence->reason);
-	const char *reason =
-		from->error.text[0] != '\0' ? from->error.text : from->source.off_reason;
+	const char *reason = text_if_empty(from->error.text, from->source.off_reason);
 	struct fetch_status status =
 		replay_state_status(from->section, replay_state_confirmed_ms(state, from), reason);
 	if (from->error.text[0] != '\0')
@@ -691,17 +685,15 @@ struct snapshot *replay_state_snapshot(const struct replay_state *state, uint64_
 			.kind = source_kind_name(from->source.kind),
 			.instance = from->source.instance,
 			.section_kind = from->source.section,
-			.section = replay_state_is_off(from)
-					   ? NULL
-					   : replay_state_section_ref(from->section),
+			.section = replay_state_is_off(from) ? NULL : section_ref(from->section),
 			.status = replay_state_source_status(state, from),
 		};
 	}
-	snapshot->mounts = replay_state_section_ref(state->mounts.section);
-	snapshot->cib = replay_state_section_ref(state->cib);
+	snapshot->mounts = section_ref(state->mounts.section);
+	snapshot->cib = section_ref(state->cib);
 	snapshot->cib_status = replay_state_status(
 		state->cib, state->cib == NULL ? CLOCK_UNKNOWN : state->cib->taken_wall_ms,
-		state->cib_error.text[0] != '\0' ? state->cib_error.text : REPLAY_STATE_SILENT);
+		text_if_empty(state->cib_error.text, REPLAY_STATE_SILENT));
 	return snapshot;
 }
 
