@@ -283,8 +283,7 @@ static void report_doc_page_line(FILE *out, const struct part *part,
 	if (!text_is_empty(line->label))
 		html_between(out, "<b>", line->label, ":</b> ");
 	html_text(out, line->text);
-	if (line->source != NULL)
-		html_between(out, " [", line->source, "]");
+	html_optional(out, " [", line->source, "]");
 	if (line->code != NULL) {
 		struct short_names *names = short_names_suspend();
 		html_between(out, line->text[0] == '\0' ? "<code>" : "<br><code>", line->code,
@@ -299,16 +298,13 @@ static void report_doc_put_html(const struct report_doc *doc, FILE *out)
 {
 	const struct report_doc_line *lines = doc->lines.items;
 	html_begin(out, doc->title);
-	if (doc->span != NULL)
-		html_between(out, "<p class=\"dim\">", doc->span, "</p>\n");
-	if (doc->lead != NULL)
-		html_between(out, "<p>", doc->lead, "</p>\n");
+	html_optional(out, "<p class=\"dim\">", doc->span, "</p>\n");
+	html_optional(out, "<p>", doc->lead, "</p>\n");
 	VEC_FOREACH (const struct part, part, &doc->parts) {
 		const bool any = part->first < part->end;
 		if (!report_doc_has_content(part) && part->none == NULL)
 			continue;
-		if (part->title != NULL)
-			html_between(out, "<h2>", part->title, "</h2>\n");
+		html_optional(out, "<h2>", part->title, "</h2>\n");
 		grid_html_table(out, &part->table);
 		fputs(any ? "<ul>" : "", out);
 		for (size_t k = part->first; k < part->end; k++)
@@ -318,8 +314,7 @@ static void report_doc_put_html(const struct report_doc *doc, FILE *out)
 			fputs("</ul>\n", out);
 		else if (!report_doc_has_content(part))
 			html_between(out, "<p class=\"dim\">", part->none, "</p>\n");
-		if (part->more != NULL)
-			html_between(out, "<p class=\"dim\">", part->more, "</p>\n");
+		html_optional(out, "<p class=\"dim\">", part->more, "</p>\n");
 	}
 	html_end(out);
 }

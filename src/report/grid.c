@@ -256,8 +256,7 @@ void grid_html_table(FILE *out, const struct grid *grid)
 {
 	if (grid->rows.count > 0)
 		grid_write_html_rows(out, grid);
-	if (grid->note != NULL)
-		html_between(out, "<p class=\"dim\">", grid->note, "</p>\n");
+	html_optional(out, "<p class=\"dim\">", grid->note, "</p>\n");
 }
 
 void grid_html(FILE *out, struct grid grid)

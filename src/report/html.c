@@ -296,6 +296,12 @@ void html_between(FILE *out, const char *before, const char *text, const char *a
 	fputs(after, out);
 }
 
+void html_optional(FILE *out, const char *before, const char *text, const char *after)
+{
+	if (text != NULL)
+		html_between(out, before, text, after);
+}
+
 void html_link(FILE *out, const char *href, const char *text)
 {
 	fprintf(out, "<a href=\"%s\">", href);

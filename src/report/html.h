@@ -25,6 +25,8 @@ void html_head_styled(FILE *out, const char *title, const char *css);
 void html_text(FILE *out, const char *text);
 /* Writes escaped text between two pieces of HTML, which are written unchanged. */
 void html_between(FILE *out, const char *before, const char *text, const char *after);
+/* The same, but NULL writes neither piece. */
+void html_optional(FILE *out, const char *before, const char *text, const char *after);
 void html_textf(FILE *out, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* Writes escaped text as a link. `href` is escaped for an attribute already. */

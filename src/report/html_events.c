@@ -200,7 +200,6 @@ void html_events(FILE *out, const struct world_cluster *wc, const struct html_li
 	fputs("<section><h2>Recent events</h2>\n", out);
 	if (events_count(wc->events) > 0)
 		html_events_put_groups(out, wc, links, now_ms);
-	if (note != NULL)
-		html_between(out, "<p class=\"dim\">", note, "</p>\n");
+	html_optional(out, "<p class=\"dim\">", note, "</p>\n");
 	fputs("</section>\n", out);
 }

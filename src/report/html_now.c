@@ -29,8 +29,7 @@ static void html_now_put_row(FILE *out, const struct html_links *links, const st
 		fputs(row->text != NULL ? " " : "", out);
 		html_command(out, row->command);
 	}
-	if (row->note != NULL)
-		html_between(out, " <span class=\"dim\">(", row->note, ")</span>");
+	html_optional(out, " <span class=\"dim\">(", row->note, ")</span>");
 	fputs("</dd>\n", out);
 }
 

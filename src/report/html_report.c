@@ -396,10 +396,8 @@ static bool html_report_put_world(const struct world *world, const char *labels,
 {
 	struct arena *arena = arena_new();
 	html_report_put_head(out, world, NULL, arena);
-	if (labels != NULL)
-		html_between(out,
-			     "<nav><a href=\"./\">All clusters</a></nav>\n<p>Only clusters with ",
-			     labels, "</p>\n");
+	html_optional(out, "<nav><a href=\"./\">All clusters</a></nav>\n<p>Only clusters with ",
+		      labels, "</p>\n");
 	html_report_put_time(out, world);
 	html_report_put_all(out, world, in_file, arena);
 	for (size_t i = 0; in_file && i < world->count; i++) {

@@ -4,6 +4,7 @@
 /* The links and the inventory in the JSON snapshot. */
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "model/inventory/links.h"
 #include "model/inventory/update.h"
 #include "model/names.h"
@@ -71,7 +72,7 @@ static void json_inventory_emit_items(struct emitter *e, const struct cluster *c
 			continue;
 		emit_open(e, NULL, '{', true);
 		emit_text(e, "kind", inventory_kind_word(item->kind));
-		emit_text(e, "host", item->host[0] == '\0' ? NULL : item->host);
+		emit_text(e, "host", text_if_empty(item->host, NULL));
 		emit_text(e, "name", item->name);
 		emit_text(e, "owner", inventory_daemon_name(&item->daemon));
 		emit_text(e, "resource", item->resource);

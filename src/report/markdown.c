@@ -31,7 +31,7 @@ static const char *markdown_clean(const char *text, struct bytes *out)
 	bytes_done(&masked);
 	while (out->len > 0 && out->data[out->len - 1] == ' ')
 		out->data[--out->len] = '\0';
-	return out->len == 0 ? "" : out->data;
+	return text_or(out->data, "");
 }
 
 /* Whether a colon begins a URL or the code of an emoji. The minutes of a time are none. */

@@ -87,11 +87,15 @@ static void timeline_put_group(struct report_doc *doc, const struct incidents *i
 	vec_done(&lines);
 }
 
+static const char *timeline_heading(struct report_doc *doc, const char *title)
+{
+	return doc->is_text ? report_doc_text(doc, "%s:", title) : title;
+}
+
 /* Writes clues in logs, like "ada on venus: pcs node standby mars", and the sources. */
 static void timeline_put_sources(struct report_doc *doc, const struct timeline *t)
 {
-	const bool is_text = doc->is_text;
-	report_doc_part(doc, is_text ? "Evidence:" : "Evidence", NULL);
+	report_doc_part(doc, timeline_heading(doc, "Evidence"), NULL);
 	for (size_t i = 0; i < t->clue_count; i++) {
 		const struct timeline_clue *clue = &t->clues[i];
 		struct report_doc_line *line =
@@ -102,14 +106,14 @@ static void timeline_put_sources(struct report_doc *doc, const struct timeline *
 			report_doc_text(doc, "%s:%u", t->sources[clue->source], clue->quote.number);
 		line->code = clue->quote.line;
 	}
-	report_doc_part(doc, is_text ? "Coverage:" : "Coverage", NULL);
+	report_doc_part(doc, timeline_heading(doc, "Coverage"), NULL);
 	for (size_t i = 0; i < t->cover_count; i++)
 		report_doc_line(doc, 0, "%s: %s to %s", timeline_covered_by(&t->covers[i]),
 				CLOCK_LOCAL(t->covers[i].from_ms, CLOCK_STAMP),
 				CLOCK_LOCAL(t->covers[i].to_ms, CLOCK_STAMP));
-	report_doc_list(doc, is_text ? "Corrections:" : "Corrections", t->corrections,
+	report_doc_list(doc, timeline_heading(doc, "Corrections"), t->corrections,
 			t->correction_count);
-	report_doc_list(doc, is_text ? "Missing data:" : "Missing data", t->notes, t->note_count);
+	report_doc_list(doc, timeline_heading(doc, "Missing data"), t->notes, t->note_count);
 	timeline_put_zone(doc, t);
 }
 
@@ -151,6 +155,13 @@ static void timeline_emit_clue(struct emitter *e, const struct timeline *t,
 static const struct grid_column columns[] = { EVENTS_WIRE_COLUMNS(X) };
 #undef X
 
+static void timeline_put_cells(struct grid *grid, const char *const cells[static EVENTS_WIRE_COUNT])
+{
+	grid_row(grid, MARK_NONE);
+	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++)
+		grid_put(grid, cells[i]);
+}
+
 /* Adds a row that is no event: see history/timeline/events_wire.h. */
 static void timeline_put_wire(struct grid *grid, const char *kind, const char *time,
 			      const char *subject, const char *text, const char *reason)
@@ -160,9 +171,7 @@ static void timeline_put_wire(struct grid *grid, const char *kind, const char *t
 		[EVENTS_WIRE_SUBJECT] = subject, [EVENTS_WIRE_TEXT] = text,
 		[EVENTS_WIRE_REASON] = reason,
 	};
-	grid_row(grid, MARK_NONE);
-	for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++)
-		grid_put(grid, cells[i]);
+	timeline_put_cells(grid, cells);
 }
 
 static void timeline_put_settings(struct grid *grid, const char *settings)
@@ -180,9 +189,7 @@ static void timeline_put_settings(struct grid *grid, const char *settings)
 		};
 		for (size_t i = 0; i < ARRAY_SIZE(order); i++)
 			cells[order[i]] = strsep(&setting, CONFIGURED_CELL);
-		grid_row(grid, MARK_NONE);
-		for (size_t i = 0; i < EVENTS_WIRE_COUNT; i++)
-			grid_put(grid, cells[i]);
+		timeline_put_cells(grid, cells);
 	}
 	free(text);
 }
@@ -231,6 +238,8 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		const struct incident *incident = incidents->of[i] == INCIDENT_NONE
 							  ? NULL
 							  : &incidents->items[incidents->of[i]];
+		const struct incident *led =
+			incident != NULL && incident->main == i ? incident : NULL;
 		char text[LINE_SIZE];
 		if (!timeline_is_shown(incidents, i))
 			continue;
@@ -240,7 +249,7 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, event->node);
 		grid_put(&grid, event->resource);
-		grid_put(&grid, event->subject[0] == '\0' ? "cluster" : event->subject);
+		grid_put(&grid, text_if_empty(event->subject, "cluster"));
 		grid_put(&grid, event->text);
 		grid_put(&grid, t->sources[event->source]);
 		grid_put(&grid, event->id);
@@ -253,14 +262,11 @@ static struct grid timeline_grid(const struct incidents *incidents, bool is_wire
 					: incident_group_line(incidents, i, text, sizeof(text)));
 		grid_put(&grid, event->changed);
 		grid_put(&grid, incident == NULL ? NULL : t->events[incident->main].id);
-		grid_put(&grid, incident == NULL || incident->main != i
-					? NULL
-					: incident_line(incidents, incident, text, sizeof(text)));
+		grid_put(&grid,
+			 led == NULL ? NULL : incident_line(incidents, led, text, sizeof(text)));
 		grid_put(&grid, event->detail);
 		if (is_wire)
-			timeline_put_notes(&grid, incidents, event,
-					   incident != NULL && incident->main == i ? incident
-										   : NULL);
+			timeline_put_notes(&grid, incidents, event, led);
 	}
 	return grid;
 }

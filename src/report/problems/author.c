@@ -41,10 +41,8 @@ static bool author_is_intended(const struct world_cluster *wc, size_t at)
 {
 	const struct problems *problems = wc->problems;
 	const struct problem *problem = &problems->items[at];
-	for (size_t i = 0; i < problems->leftover_count; i++) {
-		if (problems->leftovers[i] == at)
-			return true;
-	}
+	if (problem_is_leftover(problems, problem))
+		return true;
 	if (problem->id == PROBLEM_NODE_OFFLINE)
 		return problem->severity == SEVERITY_WARNING &&
 		       !author_is_inside(wc->cluster, problem->about.name);

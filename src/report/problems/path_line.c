@@ -11,7 +11,6 @@
 #include "model/cluster.h"
 #include "model/problem.h"
 #include "model/roles.h"
-#include "report/tables/paths.h"
 #include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
@@ -136,7 +135,7 @@ struct path_line path_line_find(const struct world_cluster *wc, const char *name
 				struct arena *arena)
 {
 	struct path_line line = { .count = 0 };
-	const struct path *path = paths_graph(wc);
+	const struct path *path = world_path(wc);
 	const uint32_t service = path_service(path, name);
 	if (path == NULL || service == PATH_NONE)
 		return line;

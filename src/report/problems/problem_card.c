@@ -176,8 +176,7 @@ static bool problem_card_is_explained(const struct item *item)
 	    (incident != NULL && (incident->location.is_explained || incident->is_waiting)))
 		return true;
 	const char *backend = item->cause->about.proxy;
-	const uint32_t service =
-		path == NULL || backend == NULL ? PATH_NONE : path_service(path, backend);
+	const uint32_t service = path_service(path, backend);
 	const uint32_t root = service == PATH_NONE ? PATH_NONE : path_root_cause(path, service);
 	return path_has_fault(path, root, FAULT_READ_ONLY);
 }

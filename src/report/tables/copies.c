@@ -14,7 +14,6 @@
 #include "model/network/old_sessions.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
-#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 static int copies_compare_row(const void *row, const void *service)
@@ -46,7 +45,7 @@ static bool copies_is_better_shown(const struct world_cluster *wc, const struct 
 				   const struct cluster_service *b)
 {
 	const struct cluster *c = wc->cluster;
-	const struct path *path = paths_graph(wc);
+	const struct path *path = world_path(wc);
 	const int worse = (int)service_mark(wc, a) - (int)service_mark(wc, b);
 	if (worse != 0)
 		return worse > 0;

@@ -24,7 +24,6 @@
 #include "model/network/passive.h"
 #include "model/placement/placement.h"
 #include "report/tables/cell.h"
-#include "report/tables/paths.h"
 #include "report/tables/words.h"
 
 #define FENCED_LATELY_MS ((int64_t)86400000)
@@ -926,7 +925,7 @@ size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss l
 	add_resources(&facts, cluster);
 	facts_add_vips(&facts, cluster);
 	facts_add_daemons(&facts, cluster);
-	add_haproxy(&facts, cluster, wc->history, paths_graph(wc), loss);
+	add_haproxy(&facts, cluster, wc->history, world_path(wc), loss);
 	facts_mark_summaries(&facts, 0);
 	for (size_t i = 0; i < facts.count; i++)
 		out[i].mark = words_limit_mark(wc, out[i].mark);

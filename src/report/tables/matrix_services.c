@@ -222,9 +222,7 @@ static void matrix_services_add_backend(struct matrix_builder *b, const struct m
 		matrix_services_rate(b, service);
 	} else if (mark > row->mark) {
 		row->mark = mark;
-		row->state = service_word(b->wc, s) == NULL
-				     ? NULL
-				     : arena_strdup(b->matrix->arena, service_word(b->wc, s));
+		row->state = arena_strdup(b->matrix->arena, service_word(b->wc, s));
 	}
 	if (is_stale) {
 		row->is_stale = row->is_stale || row->kind == MATRIX_SERVICE;

@@ -9,7 +9,6 @@
 #include "model/network/network.h"
 #include "model/problem.h"
 #include "report/tables/matrix_builder.h"
-#include "report/tables/paths.h"
 #include "report/tables/table.h"
 
 #define SORT_KEYS (MATRIX_URGENCIES + 2 * MARK_COUNT)
@@ -105,7 +104,7 @@ static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 {
 	const struct cluster *c = wc->cluster;
 	struct matrix_builder b = {
-		.matrix = m, .wc = wc, .cluster = c, .path = paths_graph(wc), .scratch = arena_new()
+		.matrix = m, .wc = wc, .cluster = c, .path = world_path(wc), .scratch = arena_new()
 	};
 	const size_t most = c->resource_count + c->merged.backend_count + network_of(c)->vip_count +
 			    (b.path == NULL ? 0 : b.path->services.count) +
@@ -127,7 +126,7 @@ static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 
 static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, int64_t now_ms)
 {
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return (struct matrix_origin){ 0 };
 	return (struct matrix_origin){
 		.snapshot = wc->cluster->snapshot,

@@ -19,11 +19,6 @@
 #include "report/tables/service_status.h"
 #include "report/tables/words.h"
 
-const struct path *paths_graph(const struct world_cluster *wc)
-{
-	return wc->problems == NULL ? NULL : wc->problems->path;
-}
-
 uint32_t paths_entrance(const struct path *path, uint32_t hop)
 {
 	return path_hop(path, hop)->kind == HOP_ROUTE ? path_needed(path, hop, HOP_VIP) : hop;
@@ -31,9 +26,8 @@ uint32_t paths_entrance(const struct path *path, uint32_t hop)
 
 static size_t paths_count(const struct world_cluster *wc)
 {
-	if (wc->problems == NULL || wc->problems->path == NULL)
-		return 0;
-	return wc->problems->path->services.count;
+	const struct path *path = world_path(wc);
+	return path == NULL ? 0 : path->services.count;
 }
 
 static uint32_t paths_service_at(const struct world_cluster *wc, size_t row)

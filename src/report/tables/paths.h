@@ -11,9 +11,6 @@
 
 extern const struct table paths_table;
 
-/* The service path of a cluster; NULL before its first diagnosis. */
-const struct path *paths_graph(const struct world_cluster *wc);
-
 /* The VIP of a route, or PATH_NONE if it has none. Any other hop stands for itself. */
 uint32_t paths_entrance(const struct path *path, uint32_t hop);
 

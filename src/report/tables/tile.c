@@ -37,7 +37,7 @@ static const char *tile_node_text(const struct world_cluster *wc, const struct c
 	char text[SCRATCH_SIZE] = "";
 	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
 	snprintf(piece, sizeof(piece), "%zu resource%s%s", node->instances,
-		 node->instances == 1 ? "" : "s", unclean && node->instances > 0 ? " unknown" : "");
+		 text_plural(node->instances), unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
 		cell_append(text, sizeof(text), ", ", piece);
 	words_node_servers(wc, node, piece, sizeof(piece));
@@ -64,14 +64,15 @@ static const char *tile_node_fault(const struct cluster *cluster, const struct c
 	size_t unused = node->servers_once.total - words_node_count_healthy(node);
 	if (unused == 0 || node->servers_mark < MARK_WARNING)
 		return NULL;
-	return arena_printf(arena, "%zu server%s down", unused, unused == 1 ? "" : "s");
+	return arena_printf(arena, "%zu server%s down", unused, text_plural(unused));
 }
 
 struct tile_set tile_nodes(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
-	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->node_count, arena);
-	for (size_t i = 0; cluster != NULL && i < cluster->node_count; i++) {
+	const struct cluster *cluster = world_joined(wc);
+	const size_t count = cluster == NULL ? 0 : cluster->node_count;
+	struct tile_set set = tile_make_set(count, arena);
+	for (size_t i = 0; i < count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
 		if (bundle_is_guest(node))
 			continue;
@@ -127,10 +128,11 @@ static void tile_add_service(const struct world_cluster *wc, size_t index, int64
 
 struct tile_set tile_services(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
-	struct tile_set set = tile_make_set(cluster == NULL ? 0 : cluster->service_count, arena);
+	const struct cluster *cluster = world_joined(wc);
+	const size_t count = cluster == NULL ? 0 : cluster->service_count;
+	struct tile_set set = tile_make_set(count, arena);
 	struct map names = { 0 };
-	for (size_t i = 0; cluster != NULL && i < cluster->service_count; i++)
+	for (size_t i = 0; i < count; i++)
 		tile_add_service(wc, i, now_ms, &set, &names, arena);
 	map_done(&names);
 	return set;
@@ -160,7 +162,7 @@ static const char *tile_resource_text(const struct world_cluster *wc, size_t ind
 
 struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena)
 {
-	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	const struct cluster *cluster = world_joined(wc);
 	size_t count = cluster == NULL ? 0 : cluster->resource_count;
 	struct tile_set set = tile_make_set(count, arena);
 	char scratch[SCRATCH_SIZE];
@@ -190,7 +192,7 @@ struct tile_set tile_resources(const struct world_cluster *wc, int64_t now_ms, s
 struct tile_set tile_applications(const struct world_cluster *wc, int64_t now_ms,
 				  struct arena *arena)
 {
-	const struct cluster *cluster = wc == NULL ? NULL : wc->cluster;
+	const struct cluster *cluster = world_joined(wc);
 	size_t count = cluster == NULL ? 0 : cluster->application_count;
 	struct tile_set set = tile_make_set(count, arena);
 	for (size_t i = 0; i < count; i++) {

@@ -242,8 +242,7 @@ enum mark words_application_mark(const struct world_cluster *wc, const struct ap
 enum application_takeover words_application_takeover(const struct world_cluster *wc,
 						     const struct application *a)
 {
-	const enum application_takeover takeover =
-		daemon_faults_takeover(wc->problems == NULL ? NULL : wc->problems->path, a);
+	const enum application_takeover takeover = daemon_faults_takeover(world_path(wc), a);
 	/* That is only inferred from health checks, which can be broken themselves. */
 	if (takeover == TAKEOVER_YES && words_application_is_read_only(wc, a))
 		return TAKEOVER_UNKNOWN;
@@ -404,7 +403,7 @@ bool node_is_away(const struct cluster_node *node)
 static const struct hop *words_service_hop(const struct world_cluster *wc,
 					   const struct cluster_service *service)
 {
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const struct path *path = world_path(wc);
 	if (path == NULL)
 		return NULL;
 	uint32_t hop = path_backend(path, (size_t)(service - wc->cluster->services));

@@ -496,6 +496,6 @@ const char *resource_also(const struct cluster_resource *resource, size_t which)
 const char *words_resource_serves(const struct world_cluster *wc, size_t index, int width,
 				  char *scratch)
 {
-	const struct path *path = wc->problems == NULL ? NULL : wc->problems->path;
+	const struct path *path = world_path(wc);
 	return vip_uses_label(path, vip_uses_address(path, index), width, scratch, SCRATCH_SIZE);
 }
