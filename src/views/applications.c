@@ -18,7 +18,7 @@ static void applications_draw(const struct world *world, void *state, struct sur
 			      struct rect rect)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL ||
+	if (world_joined(wc) == NULL ||
 	    (wc->cluster->pacemaker == NULL && !datastore_list_has_any(wc->cluster))) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;

@@ -82,7 +82,7 @@ static void view_configuration_draw(const struct world *world, void *state, stru
 {
 	struct configured *s = state;
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
+	if (cluster_cib(world_joined(wc)) == NULL) {
 		s->cluster = 0;
 		page_begin(&s->page, rect.width);
 		page_add(&s->page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");

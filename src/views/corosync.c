@@ -303,7 +303,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 {
 	struct corosync_state *s = state;
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->corosync == NULL) {
+	if (world_joined(wc) == NULL || wc->cluster->corosync == NULL) {
 		parts_missing(wc, SECTION_COROSYNC, surface, rect);
 		return;
 	}

@@ -137,7 +137,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 {
 	struct state *s = state;
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL) {
+	if (world_joined(wc) == NULL) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}
@@ -220,7 +220,7 @@ static size_t needs(const struct world *world, void *state, struct need needs[NE
 	const struct state *s = state;
 	const struct world_cluster *wc = view_cluster(world);
 	size_t count = 0;
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return 0;
 	if (s->subject.kind == SUBJECT_RESOURCE)
 		count = need_why(wc->cluster, s->subject.key, needs);

@@ -164,11 +164,8 @@ static void details_answer_find_vips(struct endpoints *all, const struct path *p
 				     uint32_t service)
 {
 	PATH_FOREACH_LINK (link, path, service) {
-		const enum hop_kind kind = path_hop(path, link->to)->kind;
-		const uint32_t vip = kind == HOP_VIP     ? link->to
-				     : kind == HOP_ROUTE ? path_needed(path, link->to, HOP_VIP)
-							 : PATH_NONE;
-		if (vip != PATH_NONE)
+		const uint32_t vip = paths_entrance(path, link->to);
+		if (vip != PATH_NONE && path_hop(path, vip)->kind == HOP_VIP)
 			details_answer_add_once(&all->vips, path_hop(path, vip)->name);
 	}
 }
@@ -259,11 +256,11 @@ static const char *details_answer_root_cause(struct details *d, uint32_t service
 	const struct hop *hop = path_hop(path, root);
 	const struct cluster_service *backend = service_status_backend(path, service);
 	struct statement statement = path_statement(path, root);
-	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN && backend != NULL &&
-	    path_hop(path, service)->state == HOP_DOWN &&
+	const bool is_down_server = hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN;
+	if (is_down_server && backend != NULL && path_hop(path, service)->state == HOP_DOWN &&
 	    same_text(d->cluster->proxies[hop->at].row->proxy, backend->backend))
 		return details_answer_symptoms(d, backend);
-	if (hop->kind == HOP_SERVER && hop->fault == FAULT_DOWN)
+	if (is_down_server)
 		statement.state = text_or(details_answer_symptom(d, &d->cluster->proxies[hop->at]),
 					  statement.state);
 	if (hop->kind != HOP_BACKEND || backend == NULL || !same_text(hop->name, backend->backend))
@@ -321,7 +318,7 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 
 void details_answer_service(struct details *d, const char *name)
 {
-	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
+	const struct path *path = world_path(d->wc);
 	const uint32_t service = path_service(path, name);
 	struct endpoints all = { .d = d };
 	if (!details_answer_begin(d))
@@ -368,7 +365,7 @@ static uint32_t details_answer_find_served(const struct path *path, const char *
 static void details_answer_frontend(struct details *d, size_t index)
 {
 	const struct cluster_proxy *proxy = &d->cluster->proxies[index];
-	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
+	const struct path *path = world_path(d->wc);
 	const uint32_t service =
 		path == NULL ? PATH_NONE : details_answer_find_served(path, proxy->row->proxy);
 	struct endpoints all = { .d = d };
@@ -401,11 +398,13 @@ static const char *details_answer_exclusion(struct details *d, const struct clus
 		return "Pacemaker runs or has promoted its resource on another node";
 	if (server->standby == STANDBY_ROLE)
 		return "it does not have the role that this backend checks for";
-	const char *state = row->state == HAP_STATE_MAINT   ? "it is in maintenance"
-			    : row->state == HAP_STATE_DRAIN ? "it is draining"
-			    : row->state == HAP_STATE_NOLB  ? "its health check has disabled it"
-			    : row->state == HAP_STATE_DOWN  ? "it is down"
-							    : "its weight is 0";
+	static const char *const states[HAP_STATE_COUNT] = {
+		[HAP_STATE_MAINT] = "it is in maintenance",
+		[HAP_STATE_DRAIN] = "it is draining",
+		[HAP_STATE_NOLB] = "its health check has disabled it",
+		[HAP_STATE_DOWN] = "it is down",
+	};
+	const char *state = text_or(states[row->state], "its weight is 0");
 	server_reason(row, server->state, text);
 	if (text[0] == '\0' && row->state == HAP_STATE_DOWN)
 		proxy_check_words(row, text, sizeof(text));
@@ -433,8 +432,8 @@ static bool details_answer_add_rotation(struct details *d, size_t index)
 		const struct cluster_proxy *other = &d->cluster->proxies[backend->first_server + i];
 		others += other != server && hap_gets_clients(other->row) && !other->spare;
 	}
-	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
-	const uint32_t service = path == NULL ? PATH_NONE : path_service(path, server->row->proxy);
+	const struct path *path = world_path(d->wc);
+	const uint32_t service = path_service(path, server->row->proxy);
 	const bool is_down = service != PATH_NONE && path_hop(path, service)->state == HOP_DOWN;
 	const char *doubt = words_server_is_outdated(d->wc, server) ? ", but its node is gone"
 			    : path_is_failing(path, index) ? ", but its requests are failing"

@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/name_list.h"
 #include "base/same.h"
@@ -76,20 +77,20 @@ static void details_clients_draw(struct details *d, const struct clients_grid *g
 
 static const char *details_clients_explain(const struct clients_answer *answer)
 {
-	switch (answer->state) {
-	case CLIENTS_LOADING: return "Loading…";
-	case CLIENTS_FAILED: return answer->reason;
-	case CLIENTS_NO_LOG:
-		return "No recent requests found. The log must be readable and in a default "
-		       "format.";
-	case CLIENTS_NOT_LOGGED: return "HAProxy is not configured to log requests.";
-	case CLIENTS_NO_HOST: return "Reading the log needs a login on HAProxy's host.";
-	case CLIENTS_NO_SOCKET: return "Listing clients needs a stats socket.";
-	case CLIENTS_LOW_LEVEL: return "Listing clients needs a socket at level operator or admin.";
-	case CLIENTS_DENIED:
-		return "Listing clients needs access to the socket; no sudo role grants that.";
-	default: return NULL;
-	}
+	static const char *const reasons[] = {
+		[CLIENTS_LOADING] = "Loading…",
+		[CLIENTS_NO_LOG] = "No recent requests found. The log must be readable and in a "
+				   "default format.",
+		[CLIENTS_NOT_LOGGED] = "HAProxy is not configured to log requests.",
+		[CLIENTS_NO_HOST] = "Reading the log needs a login on HAProxy's host.",
+		[CLIENTS_NO_SOCKET] = "Listing clients needs a stats socket.",
+		[CLIENTS_LOW_LEVEL] = "Listing clients needs a socket at level operator or admin.",
+		[CLIENTS_DENIED] =
+			"Listing clients needs access to the socket; no sudo role grants that.",
+	};
+	if (answer->state == CLIENTS_FAILED)
+		return answer->reason;
+	return answer->state < ARRAY_SIZE(reasons) ? reasons[answer->state] : NULL;
 }
 
 /* The answers that make up one section. */

@@ -183,9 +183,8 @@ static const char *details_placement_other_factor(struct details *d, size_t unit
 					    text_is_costly_pattern(c->pattern) ? "may affect"
 									       : "affects");
 	}
-	return health != NULL && text_is_choice("progressive|custom", health)
-		       ? "Node health affects its placement"
-		       : NULL;
+	return text_is_choice("progressive|custom", health) ? "Node health affects its placement"
+							    : NULL;
 }
 
 /* Why a primitive or group is on its node, and not on one of the open ones. */

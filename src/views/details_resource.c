@@ -258,7 +258,7 @@ static void add_application(struct details *d, size_t index)
 
 static void details_resource_add_uses(struct details *d, size_t index)
 {
-	const struct path *path = d->wc->problems == NULL ? NULL : d->wc->problems->path;
+	const struct path *path = world_path(d->wc);
 	const char *address = vip_uses_address(path, index);
 	const struct names uses = vip_uses_list(path, address);
 	if (uses.count == 0)

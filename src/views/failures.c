@@ -166,7 +166,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 	const struct world_cluster *wc = view_cluster(world);
 	int needed[PANES];
 	int given[PANES];
-	if (wc == NULL || wc->cluster == NULL) {
+	if (world_joined(wc) == NULL) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}
@@ -254,7 +254,7 @@ static enum view_result key(const struct world *world, void *state, const struct
 static size_t count(const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	return wc == NULL || wc->cluster == NULL ? 0 : failures_table.count(wc);
+	return world_joined(wc) == NULL ? 0 : failures_table.count(wc);
 }
 
 const struct view failures_view = {

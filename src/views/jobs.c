@@ -121,7 +121,7 @@ static void jobs_fill(struct page *page, const struct cluster *cluster)
 			 "You are viewing history. Jobs run only on the live cluster.");
 		return;
 	}
-	if (cluster == NULL || cluster->cib == NULL) {
+	if (cluster_cib(cluster) == NULL) {
 		page_add(page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");
 		return;
 	}
@@ -149,7 +149,7 @@ static void jobs_draw(const struct world *world, void *state, struct surface *su
 	struct page *page = state;
 	const struct world_cluster *wc = view_cluster(world);
 	page_begin(page, rect.width);
-	jobs_fill(page, wc == NULL ? NULL : wc->cluster);
+	jobs_fill(page, world_joined(wc));
 	page_draw(page, surface, rect);
 }
 

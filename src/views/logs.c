@@ -202,7 +202,7 @@ static size_t logs_needs(const struct world *world, void *state, struct need nee
 	struct logs *s = state;
 	const struct world_cluster *wc = view_cluster(world);
 	size_t count = 0;
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return 0;
 	struct logs_service service;
 	if (logs_service_find(wc, &s->subject, &service))
@@ -368,7 +368,7 @@ static void logs_add_ssh_hint(struct logs *s, const struct world_cluster *wc)
 	    !host_check(s->node, strlen(s->node), NULL))
 		return;
 	for (size_t i = 0; i < wc->snapshot->source_count; i++)
-		log = wc->snapshot->sources[i].log != NULL ? wc->snapshot->sources[i].log : log;
+		log = text_or(wc->snapshot->sources[i].log, log);
 	bool none = strcmp(log, "none") == 0;
 	const char *const journal[] = { "journalctl", "-u", "pacemaker", "-g", s->operation };
 	/* As rules_log_step() does. */
@@ -496,7 +496,7 @@ static void logs_draw(const struct world *world, void *state, struct surface *su
 {
 	struct logs *s = state;
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL) {
+	if (world_joined(wc) == NULL) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}

@@ -186,7 +186,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 {
 	struct table_pane *pane = state;
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->node_count == 0) {
+	if (world_joined(wc) == NULL || wc->cluster->node_count == 0) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;
 	}

@@ -451,7 +451,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 {
 	struct overview *o = state;
 	const struct world_cluster *wc = view_cluster(world);
-	bool empty = wc == NULL || wc->cluster == NULL ||
+	bool empty = world_joined(wc) == NULL ||
 		     (wc->cluster->pacemaker == NULL && wc->cluster->corosync == NULL &&
 		      wc->cluster->proxy_count == 0 && !snapshot_is_haproxy_only(wc->snapshot));
 	if (!empty)

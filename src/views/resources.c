@@ -19,7 +19,7 @@ static void draw(const struct world *world, void *state, struct surface *surface
 {
 	struct table_pane *pane = parts_panes_focused(state);
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->pacemaker == NULL ||
+	if (world_joined(wc) == NULL || wc->cluster->pacemaker == NULL ||
 	    (wc->cluster->pacemaker->is_text && wc->cluster->pacemaker->resource_count == 0)) {
 		parts_missing(wc, SECTION_PACEMAKER, surface, rect);
 		return;

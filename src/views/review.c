@@ -137,7 +137,7 @@ static void review_draw(const struct world *world, void *state, struct surface *
 	const struct world_cluster *wc = view_cluster(world);
 	size_t known = 0;
 	page_begin(&s->page, rect.width);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
+	if (cluster_cib(world_joined(wc)) == NULL) {
 		review_stop(s);
 		page_add(&s->page, ROLE_DIM, 1, "The Pacemaker configuration is unavailable.");
 		page_draw(&s->page, surface, rect);

@@ -18,7 +18,7 @@ static void services_view_draw(const struct world *world, void *state, struct su
 			       struct rect rect)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL ||
+	if (world_joined(wc) == NULL ||
 	    (paths_table.count(wc) == 0 && wc->cluster->pacemaker == NULL &&
 	     wc->cluster->proxy_count == 0)) {
 		const bool is_haproxy_only = wc != NULL && snapshot_is_haproxy_only(wc->snapshot);

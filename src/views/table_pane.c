@@ -435,10 +435,10 @@ static const char *table_pane_cell_text(const struct table *table, const struct 
 		return text;
 	const char *shorter =
 		table->shorter == NULL ? NULL : table->shorter(wc, row, column, width, scratch);
-	if (shorter == NULL && cell_shorten_time(text, now_ms, scratch, SCRATCH_SIZE))
-		return scratch;
 	if (shorter != NULL)
 		return shorter;
+	if (cell_shorten_time(text, now_ms, scratch, SCRATCH_SIZE))
+		return scratch;
 	/* A column without a limit holds sentences, whose commas end no parts. */
 	if (table->columns[column].align == ALIGN_PROSE && table->columns[column].max_width > 0)
 		return table_pane_drop_parts(text, width, scratch);
@@ -772,9 +772,10 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		bytes_printf(note, "%zu of %zu", rows->count, listed);
 	else if (rows->count > (size_t)pane->seen.height || note->len > 0)
 		bytes_printf(note, "%zu/%zu", pane->list.cursor + 1, rows->count);
-	if (gone_count > 0)
-		bytes_printf(note, gone_count > 1 ? "%s%s and %zu more gone" : "%s%s gone",
-			     note->len > 0 ? " · " : "", gone, gone_count - 1);
+	if (gone_count == 1)
+		bytes_join(note, " · ", "%s gone", gone);
+	else if (gone_count > 1)
+		bytes_join(note, " · ", "%s and %zu more gone", gone, gone_count - 1);
 	if (late != NULL)
 		bytes_join(note, " · ", "%s", late);
 	return late != NULL                                                       ? ROLE_STALE
