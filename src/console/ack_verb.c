@@ -26,7 +26,7 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	int64_t for_ms;
 	if (world->past != NULL || display_simulation(act->display) != NULL)
 		return error_set(err, "this needs a live cluster");
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return error_set(err, "no cluster data yet");
 	if (count < 2 || !num_duration_ms(arguments[1], &for_ms))
 		return error_set(err, "missing duration; usage: ack PROBLEM 4h [REASON]");

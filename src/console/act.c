@@ -250,7 +250,7 @@ void act_update(struct console_actions *act, const struct world *world)
 	if (d != NULL)
 		task_update(d->task);
 	next_step_update(act, world);
-	if (display_simulation(act->display) == NULL && wc != NULL && wc->cluster != NULL &&
+	if (display_simulation(act->display) == NULL && world_joined(wc) != NULL &&
 	    world_awaited(wc) == NULL && !was_looked_into(act, wc->name))
 		offer_unfinished(act, world, wc->name);
 }

@@ -526,7 +526,7 @@ void act_menu(struct console_actions *act, const struct world *world,
 			return;
 		}
 	}
-	if (wc == NULL || wc->cluster == NULL) {
+	if (world_joined(wc) == NULL) {
 		screen_message(act->screen, "no cluster data yet");
 		return;
 	}
@@ -640,7 +640,7 @@ bool act_what_if(struct console_actions *act, const struct world *world,
 		 const struct subject *subject, struct error *err)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return error_set(err, "no cluster data yet");
 	struct plan *plan = NULL;
 	if (subject->kind == SUBJECT_NODE)

@@ -209,7 +209,7 @@ static void action_page_age(const struct act_dialog *d, struct page *page)
 	page_gap(page);
 	if (action_age_text(d->task->plan, clock_wall_ms(), text, sizeof(text))[0] != '\0')
 		page_add(page, ROLE_DIM, 0, text);
-	if (cluster != NULL && cluster->cib != NULL && cluster->cib->last_written.text != NULL)
+	if (cluster_cib(cluster) != NULL && cluster->cib->last_written.text != NULL)
 		page_addf(page, ROLE_DIM, 0, "Last configuration change: %s by %s",
 			  stamp_words(&cluster->cib->last_written, clock_wall_ms(), when,
 				      sizeof(when)),

@@ -109,8 +109,7 @@ static bool run_verb(void *user, UNUSED struct screen *screen, const struct worl
 	struct command_input input = { 0 };
 	struct arena *arena = arena_new();
 	bool ok = read_words(verb, count, arguments, arena, &input, err) &&
-		  alias_check_resource(verb->alias, wc == NULL ? NULL : wc->cluster,
-				       input.values[0], err) &&
+		  alias_check_resource(verb->alias, world_joined(wc), input.values[0], err) &&
 		  action_dialog_begin_input(verb->act, world, &input, err);
 	arena_free(arena);
 	return ok;

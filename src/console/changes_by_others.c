@@ -22,8 +22,7 @@
 
 static const struct cib *changes_by_others_cib(const struct cluster *cluster)
 {
-	return cluster == NULL || cluster->cib == NULL || cluster->cib->epoch < 0 ? NULL
-										  : cluster->cib;
+	return cluster_cib(cluster) == NULL || cluster->cib->epoch < 0 ? NULL : cluster->cib;
 }
 
 static void changes_by_others_remember(struct change_by_others *others, const struct cib *cib)
@@ -118,7 +117,7 @@ void changes_by_others_check(struct changes_by_others *seen, struct display *dis
 			others[i].epoch = before.epoch;
 		}
 		/* The changes of a step are checked when it has ended. */
-		if (cluster == NULL || cluster->cib == NULL || engine == acting)
+		if (cluster_cib(cluster) == NULL || engine == acting)
 			continue;
 		change_by_others_check(&others[i], cluster, own);
 		if (others[i].changed &&

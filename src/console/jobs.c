@@ -143,7 +143,7 @@ static void jobs_add_new(struct job_menu *menu, const struct cluster *cluster)
 void jobs_open_menu(struct console_actions *act, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	if (wc == NULL || wc->cluster == NULL || wc->cluster->cib == NULL) {
+	if (cluster_cib(world_joined(wc)) == NULL) {
 		screen_message(act->screen, "the CIB is unavailable");
 		return;
 	}

@@ -122,6 +122,19 @@ static bool moment_replay_selected(struct screen *screen, const struct world *wo
 	return true;
 }
 
+static const struct {
+	enum binding binding;
+	enum past_seek seek;
+	int64_t ms;
+} jumps[] = {
+	{ BINDING_RED_BEFORE, PAST_RED_BEFORE, 0 },
+	{ BINDING_RED_AFTER, PAST_RED_AFTER, 0 },
+	{ BINDING_CHANGE_BEFORE, PAST_BEFORE, 0 },
+	{ BINDING_CHANGE_AFTER, PAST_AFTER, 0 },
+	{ BINDING_MINUTE_BACK, PAST_BY, -CLOCK_MINUTE_MS },
+	{ BINDING_MINUTE_ON, PAST_BY, CLOCK_MINUTE_MS },
+};
+
 bool moment_key(struct screen *screen, const struct world *world, enum binding binding)
 {
 	if (binding == BINDING_TIME) {
@@ -130,15 +143,13 @@ bool moment_key(struct screen *screen, const struct world *world, enum binding b
 	}
 	if (world->past == NULL)
 		return binding == BINDING_CHANGE_BEFORE && moment_replay_selected(screen, world);
-	switch (binding) {
-	case BINDING_RED_BEFORE: moment_request(screen, PAST_RED_BEFORE, 0); return true;
-	case BINDING_RED_AFTER: moment_request(screen, PAST_RED_AFTER, 0); return true;
-	case BINDING_CHANGE_BEFORE: moment_request(screen, PAST_BEFORE, 0); return true;
-	case BINDING_CHANGE_AFTER: moment_request(screen, PAST_AFTER, 0); return true;
-	case BINDING_MINUTE_BACK: moment_request(screen, PAST_BY, -CLOCK_MINUTE_MS); return true;
-	case BINDING_MINUTE_ON: moment_request(screen, PAST_BY, CLOCK_MINUTE_MS); return true;
-	default: return false;
+	for (size_t i = 0; i < ARRAY_SIZE(jumps); i++) {
+		if (jumps[i].binding == binding) {
+			moment_request(screen, jumps[i].seek, jumps[i].ms);
+			return true;
+		}
 	}
+	return false;
 }
 
 /* Finds the time that the strip shows: the whole past, or a day around the moment. */
@@ -156,12 +167,12 @@ static void moment_find_span(const struct world *world, int64_t *from_ms, int64_
 
 static enum timestrip_cell moment_cell(enum severity severity)
 {
-	switch (severity) {
-	case SEVERITY_UNKNOWN: return TIMESTRIP_UNKNOWN;
-	case SEVERITY_WARNING: return TIMESTRIP_WARNING;
-	case SEVERITY_CRITICAL: return TIMESTRIP_CRITICAL;
-	default: return TIMESTRIP_CALM;
-	}
+	static const enum timestrip_cell cells[SEVERITY_COUNT] = {
+		[SEVERITY_OK] = TIMESTRIP_CALM,           [SEVERITY_INFO] = TIMESTRIP_CALM,
+		[SEVERITY_UNKNOWN] = TIMESTRIP_UNKNOWN,   [SEVERITY_WARNING] = TIMESTRIP_WARNING,
+		[SEVERITY_CRITICAL] = TIMESTRIP_CRITICAL,
+	};
+	return cells[severity];
 }
 
 static int moment_column(const struct timestrip *timestrip, int64_t at_ms, int64_t from_ms,

@@ -111,9 +111,7 @@ static void next_step_ended(void *user)
 	size_t len;
 	const char *text = look_text(output->look, &len);
 	secret_mask(&output->text, text, len,
-		    cluster == NULL || cluster->cib == NULL
-			    ? NULL
-			    : cib_masked_names(cluster->cib, arena));
+		    cluster_cib(cluster) == NULL ? NULL : cib_masked_names(cluster->cib, arena));
 	arena_free(arena);
 	if (output->is_log)
 		output->layer->dialog.page.top = SIZE_MAX;

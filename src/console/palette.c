@@ -48,7 +48,7 @@ struct palette {
 static void palette_refresh(struct palette *palette, const struct world *world)
 {
 	const struct world_cluster *wc = view_cluster(world);
-	const void *cluster = wc == NULL ? NULL : wc->cluster;
+	const void *cluster = world_joined(wc);
 	/* Only a key changes the list, since Enter runs its first word. A poll may fill an empty one.
 	 * Files belong to no cluster: a directory is read for a key, never for a frame. */
 	if (palette->fresh &&
@@ -242,7 +242,7 @@ static void palette_correct(struct palette *palette, const struct world *world, 
 	const char *words[SUGGEST_WORDS_MAX] = { NULL };
 	const struct suggestion *found;
 	char split[PROMPT_SIZE];
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return;
 	snprintf(split, sizeof(split), "%s", line);
 	const struct suggest_query query = { .words = words,

@@ -309,7 +309,7 @@ static void palette_offer_settings(struct choice *choice, const struct world_clu
 	char note[SCRATCH_SIZE];
 	struct error err;
 	const struct cib_operation *named = NULL;
-	if (wc == NULL || wc->cluster == NULL || words[1] == NULL)
+	if (world_joined(wc) == NULL || words[1] == NULL)
 		return;
 	const struct cib_resource *r = argument == PALETTE_META
 					       ? lookup_cib(wc->cluster, words[1])
@@ -432,15 +432,10 @@ static void palette_offer_files(struct choice *choice, const char *path)
 	arena_free(arena);
 }
 
-static const struct cib *palette_cib(const struct world_cluster *wc)
-{
-	return wc == NULL || wc->cluster == NULL ? NULL : wc->cluster->cib;
-}
-
 static void palette_offer_options(struct choice *choice, const struct world_cluster *wc,
 				  enum cib_option_scope scope)
 {
-	const struct cib *cib = palette_cib(wc);
+	const struct cib *cib = cluster_cib(world_joined(wc));
 	const struct cib_option *o = NULL;
 	while (cib != NULL &&
 	       (o = cib_option_next(scope, cib_features(cib->feature_set), o)) != NULL) {
@@ -454,7 +449,7 @@ static void palette_offer_options(struct choice *choice, const struct world_clus
 
 static void palette_offer_attributes(struct choice *choice, const struct world_cluster *wc)
 {
-	const struct cib *cib = palette_cib(wc);
+	const struct cib *cib = cluster_cib(world_joined(wc));
 	struct map offered = { 0 };
 	for (size_t i = 0; cib != NULL && i < cib->node_count; i++) {
 		const struct cib_pairs *pairs = &cib->nodes[i].attributes;
@@ -468,7 +463,7 @@ static void palette_offer_attributes(struct choice *choice, const struct world_c
 
 static void palette_offer_constraints(struct choice *choice, const struct world_cluster *wc)
 {
-	const struct cib *cib = palette_cib(wc);
+	const struct cib *cib = cluster_cib(world_joined(wc));
 	struct palette_match match = { .needs_own = false };
 	const struct terms_visitor visitor = { .visit = palette_match_term, .user = &match };
 	for (size_t i = 0; cib != NULL && i < cib->constraint_count; i++) {
@@ -710,7 +705,7 @@ static void palette_offer_all(struct choice *choice, const struct screen *screen
 	const struct suggest_query query = { .words = words,
 					     .count = palette_split(line, words),
 					     .is_typing = choice->typed[0] != '\0',
-					     .cluster = wc == NULL ? NULL : wc->cluster,
+					     .cluster = world_joined(wc),
 					     .jobs = actor == NULL ? NULL : actor->jobs,
 					     .job_count = actor == NULL ? 0 : actor->job_count,
 					     .verbs = palette_synonyms,
@@ -748,7 +743,7 @@ struct palette_counts palette_match_line(const struct screen *screen, const stru
 				 .actor = screen->actor,
 				 .first = typed.first || typed.is_question,
 				 .misses = misses };
-	palette_update_misses(misses, wc == NULL ? NULL : wc->cluster, line);
+	palette_update_misses(misses, world_joined(wc), line);
 	if (typed.argument != PALETTE_FILE)
 		palette_offer_all(&choice, screen, world, line, &typed);
 	else if (lists_files)

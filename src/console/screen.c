@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/short_names.h"
+#include "base/text.h"
 #include "console/actor.h"
 #include "console/filters.h"
 #include "console/last_activity.h"
@@ -39,7 +40,7 @@ struct screen *screen_new(int width, int height, bool ascii)
 	trail_init(&screen->trail, 0);
 	screen->states = xcalloc(view_count, sizeof(*screen->states));
 	for (size_t i = 0; i < view_count; i++) {
-		screen->states[i] = xcalloc(1, views[i]->state_size > 0 ? views[i]->state_size : 1);
+		screen->states[i] = xcalloc(1, views[i]->state_size);
 		if (views[i]->init != NULL)
 			views[i]->init(screen->states[i]);
 		struct table_pane *pane = screen_pane_at(screen, i, 0);
@@ -208,13 +209,11 @@ static struct chrome_key *screen_add_own_keys(const struct screen *screen,
 		     screen_pane(screen) != view->pane_at(screen_state(screen), 0);
 	for (size_t i = 0; i < view->key_count; i++) {
 		enum binding own = view->keys[i].binding;
-		const char *label = other && view->keys[i].label_back != NULL
-					    ? view->keys[i].label_back
-					    : view->keys[i].label;
+		const char *label = text_or(view->keys[i].label, binding_row(own)->label);
 		const struct world_cluster *wc = view_cluster(world);
-		if (label == NULL)
-			label = binding_row(own)->label;
-		if (view->key_label != NULL && wc != NULL && wc->cluster != NULL)
+		if (other)
+			label = text_or(view->keys[i].label_back, label);
+		if (view->key_label != NULL && world_joined(wc) != NULL)
 			label = view->key_label(wc, screen_state(screen), own, label);
 		bool moves = binding_row(own)->group == BINDING_MOVES;
 		if (!moves || screen_is_possible(screen, world, BINDING_DETAILS))
@@ -391,8 +390,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 		for (size_t i = 0; i < screen->layers.count; i++)
 			screen->layers.items[i].kind->draw(world, screen->layers.items[i].state,
 							   &screen->surface, body);
-		screen_draw_keys(screen, world,
-				 screen->message[0] != '\0' ? screen->message : NULL);
+		screen_draw_keys(screen, world, text_if_empty(screen->message, NULL));
 	}
 	arena_free(arena);
 	return &screen->surface;
@@ -543,13 +541,6 @@ static bool screen_frame_key(struct screen *screen, const struct world *world,
 		if (!screen_find(screen))
 			palette_open(screen, "");
 		return true;
-	case BINDING_RED_BEFORE:
-	case BINDING_RED_AFTER:
-	case BINDING_CHANGE_BEFORE:
-	case BINDING_CHANGE_AFTER:
-	case BINDING_MINUTE_BACK:
-	case BINDING_MINUTE_ON:
-	case BINDING_TIME: return moment_key(screen, world, binding);
 	case BINDING_NEXT_STEP:
 	case BINDING_MENU:
 	case BINDING_UNDO:
@@ -557,7 +548,7 @@ static bool screen_frame_key(struct screen *screen, const struct world *world,
 		if (screen->actor != NULL)
 			screen_act(screen, world, binding);
 		return screen->actor != NULL;
-	default: return false;
+	default: return moment_key(screen, world, binding);
 	}
 }
 

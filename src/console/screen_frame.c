@@ -41,17 +41,13 @@ static const char *screen_frame_leftover_age(const struct verdict *verdict,
 	const struct problem *worst = verdict->first.cause;
 	if (worst == NULL || wc == NULL)
 		return "";
-	const struct problems *problems = wc->problems;
 	const int64_t least_ms = verdict_least_age(wc, worst, now_ms);
 	if (least_ms >= 0)
 		return arena_printf(arena, " (for at least %s)", CLOCK_AGO(least_ms));
 	if (worst->since_ms == CLOCK_UNKNOWN || now_ms - worst->since_ms < VERDICT_FORGOTTEN_MS)
 		return "";
-	for (size_t i = 0; i < problems->leftover_count; i++) {
-		if (&problems->items[problems->leftovers[i]] == worst)
-			return arena_printf(arena, " (for %s)",
-					    CLOCK_AGO(now_ms - worst->since_ms));
-	}
+	if (problem_is_leftover(wc->problems, worst))
+		return arena_printf(arena, " (for %s)", CLOCK_AGO(now_ms - worst->since_ms));
 	return "";
 }
 

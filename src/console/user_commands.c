@@ -114,7 +114,7 @@ static struct plan *user_command_plan_now(const struct console_actions *act,
 		return error_null(err, "%s", action_dialog_refusal(world));
 	if (act->own.refused_by != NULL)
 		return error_null(err, "allow-exec is off in %s", act->own.refused_by);
-	if (wc == NULL || wc->cluster == NULL)
+	if (world_joined(wc) == NULL)
 		return error_null(err, "no cluster data yet");
 	if (!user_command_names_instance(command))
 		return user_command_plan(command, wc->cluster, subjects, count, err);

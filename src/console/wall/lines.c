@@ -194,12 +194,11 @@ static void wall_lines_add_other(struct page *page, const struct item *item, siz
 					.indent = SPACE_SIGN,
 					.role = is_dim ? ROLE_DIM : role_of_mark(mark) };
 	const char *age = wall_lines_age(item, picture);
-	const char *tail = arena_printf(arena, "%s%s%s",
-					age[0] == '\0' ? "" : arena_printf(arena, " (%s)", age),
-					item->is_acked ? " · acknowledged" : "",
-					more == 0 ? ""
-						  : arena_printf(arena, " · %zu more problem%s",
-								 more, more == 1 ? "" : "s"));
+	const char *tail = arena_printf(
+		arena, "%s%s%s", age[0] == '\0' ? "" : arena_printf(arena, " (%s)", age),
+		item->is_acked ? " · acknowledged" : "",
+		more == 0 ? ""
+			  : arena_printf(arena, " · %zu more problem%s", more, text_plural(more)));
 	const struct statement statement = item_statement(item);
 	wall_lines_add_statement(page, &line, &statement, tail, (int)page->count + 1, arena);
 }
