@@ -72,12 +72,14 @@ struct check {
 
 static enum check_status check_severity_status(enum severity severity)
 {
-	switch (severity) {
-	case SEVERITY_CRITICAL: return CHECK_CRITICAL;
-	case SEVERITY_WARNING: return CHECK_WARNING;
-	case SEVERITY_UNKNOWN: return CHECK_UNKNOWN;
-	default: return CHECK_OK;
-	}
+	static const enum check_status statuses[SEVERITY_COUNT] = {
+		[SEVERITY_OK] = CHECK_OK,
+		[SEVERITY_INFO] = CHECK_OK,
+		[SEVERITY_UNKNOWN] = CHECK_UNKNOWN,
+		[SEVERITY_WARNING] = CHECK_WARNING,
+		[SEVERITY_CRITICAL] = CHECK_CRITICAL,
+	};
+	return statuses[severity];
 }
 
 static enum severity check_status_severity(enum check_status status)

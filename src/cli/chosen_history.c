@@ -37,8 +37,7 @@ int64_t chosen_end_ms(const struct saved_history *saved)
 bool chosen_has_log(const struct saved_history *saved)
 {
 	for (size_t i = 0; i < saved->document_count; i++) {
-		const enum saved_form form = saved->documents[i].form;
-		if (form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG)
+		if (saved_form_is_log(saved->documents[i].form))
 			return true;
 	}
 	return false;

@@ -61,7 +61,7 @@ static int cli_configuration_read(const struct settings *settings, const struct 
 {
 	struct error err;
 	const struct world_cluster *wc = &world->clusters[0];
-	if (wc->cluster != NULL && wc->cluster->cib != NULL)
+	if (cluster_cib(wc->cluster) != NULL)
 		return cli_configuration_print(settings, wc->cluster->cib, name, wc->name,
 					       world->now_ms);
 	if (wc->cluster == NULL || lookup_pacemaker(wc->cluster, &err))

@@ -181,8 +181,7 @@ static size_t diff_find_cib(const struct side *side)
 	const struct replay_state_source *pacemaker = &side->replay_state->sources[0];
 	size_t at = pacemaker->cib != REPLAY_STATE_NONE ? pacemaker->cib : pacemaker->document;
 	bool is_cib =
-		at != REPLAY_STATE_NONE && (side->saved->documents[at].form == SAVED_CIB ||
-					    side->saved->documents[at].form == SAVED_CONFIGURATION);
+		at != REPLAY_STATE_NONE && saved_form_has_cib(side->saved->documents[at].form);
 	return is_cib ? at : REPLAY_STATE_NONE;
 }
 
@@ -264,11 +263,11 @@ static struct grid diff_grid(const struct differences *found, bool is_for_script
 		grid_row(&grid, mark_of_severity(event->severity));
 		grid_put(&grid, severity_name(event->severity));
 		grid_put(&grid, kinds[event->kind]);
-		grid_put(&grid, event->subject[0] == '\0' ? NULL : event->subject);
-		grid_put(&grid, event->location[0] == '\0' ? NULL : event->location);
+		grid_put(&grid, text_if_empty(event->subject, NULL));
+		grid_put(&grid, text_if_empty(event->location, NULL));
 		grid_put(&grid, event->text);
 		if (is_for_scripts)
-			grid_put(&grid, event->guest[0] == '\0' ? NULL : event->guest);
+			grid_put(&grid, text_if_empty(event->guest, NULL));
 	}
 	return grid;
 }

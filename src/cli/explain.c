@@ -256,10 +256,9 @@ static bool explain_archive(struct explain *explain, const char *path, struct er
 	for (size_t i = 0; i < saved->note_count; i++)
 		sheet_line(&explain->sheet, 0, "Missing data: %s", saved->notes[i]);
 	for (size_t i = 0; i < saved->document_count; i++) {
-		const enum saved_form form = saved->documents[i].form;
 		struct bytes text = { 0 };
 		struct error why;
-		if (form != SAVED_LOG && form != SAVED_COROSYNC_LOG && form != SAVED_JOURNAL)
+		if (!saved_form_is_log(saved->documents[i].form))
 			continue;
 		if (!saved_history_read(saved, i, &text, &why))
 			sheet_line(&explain->sheet, 0, "Not read completely: %s", why.text);

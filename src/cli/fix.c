@@ -146,9 +146,8 @@ static void fix_read_once(struct fixing *f)
 
 static bool fix_lacks_units(const struct cluster *cluster)
 {
-	const struct snapshot *snapshot = cluster == NULL ? NULL : cluster->snapshot;
-	for (size_t i = 0; snapshot != NULL && i < snapshot->service_count; i++) {
-		const struct snapshot_source *units = &snapshot->services[i];
+	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->service_count; i++) {
+		const struct snapshot_source *units = &cluster->snapshot->services[i];
 		if (visibility_has_failed(units) && units->status.failure == FAILURE_LATE)
 			return true;
 	}
@@ -230,11 +229,7 @@ static bool fix_is_named(const struct fixing *f, const struct problem *p)
 
 static bool fix_is_followed(const struct fixing *f, const char *name)
 {
-	VEC_FOREACH (const char *const, followed, &f->followed) {
-		if (same_text(*followed, name))
-			return true;
-	}
-	return false;
+	return name != NULL && text_is_among(f->followed.items, f->followed.count, name);
 }
 
 static void fix_follow(struct fixing *f, const struct problem *p)

@@ -155,9 +155,10 @@ static bool fix_guard_check_journal(const struct journal *journal, const char *c
 		age_ms = clock_stamp_age_ms(entry->clocks, entry->id);
 		repeats += age_ms < REPEATS_MS;
 	}
-	if (last != NULL && last->state == JOURNAL_STOPPED && age_ms < FAILED_MS)
+	const bool is_recent = last != NULL && age_ms < FAILED_MS;
+	if (is_recent && last->state == JOURNAL_STOPPED)
 		return error_set(err, "it failed within the last hour");
-	if (last != NULL && last->state == JOURNAL_UNDONE && age_ms < FAILED_MS)
+	if (is_recent && last->state == JOURNAL_UNDONE)
 		return error_set(err, "it was undone within the last hour");
 	if (repeats >= REPEATS_MAX)
 		return error_set(err, "it ran %zu times within 10 minutes", repeats);
@@ -169,7 +170,7 @@ bool fix_guard_may_repeat(const char *cluster, const struct remedy_step *step, s
 	struct bytes command = { 0 };
 	struct journal journal;
 	for (size_t i = 1; i < step->words.count; i++)
-		bytes_printf(&command, "%s%s", i == 1 ? "" : " ", step->words.items[i]);
+		bytes_join(&command, " ", "%s", step->words.items[i]);
 	const bool ok = journal_read(&journal, cluster, err) &&
 			fix_guard_check_journal(&journal, command.data, err);
 	journal_done(&journal);

@@ -56,9 +56,7 @@ static bool handover_add_problems(struct handover *handover, const struct settin
 					     world.clusters[0].site, settings->arena);
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *problem = &problems->items[i];
-		bool left = false;
-		for (size_t k = 0; k < problems->leftover_count; k++)
-			left = left || problems->leftovers[k] == i;
+		const bool left = problem_is_leftover(problems, problem);
 		handover_add(handover, &(struct handover_item){
 					       .part = left ? HANDOVER_LEFT : HANDOVER_WRONG,
 					       .at_ms = problem->since_ms,
@@ -94,7 +92,9 @@ static void handover_read_audits(struct handover *handover, const struct setting
 		return;
 	struct saved_history *saved =
 		collect_history(settings, asked, GATHER_ACTIONS, handover->from_ms, &err);
-	for (size_t i = 0; saved != NULL && i < saved->document_count; i++) {
+	if (saved == NULL)
+		return;
+	for (size_t i = 0; i < saved->document_count; i++) {
 		size_t first = actions->count;
 		if (saved->documents[i].form != SAVED_ACTIONS)
 			continue;
@@ -108,7 +108,7 @@ static void handover_read_audits(struct handover *handover, const struct setting
 				items[first].cluster = handover->cluster;
 		}
 	}
-	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
+	for (size_t i = 0; i < saved->note_count; i++)
 		handover_note(handover, "other users' actions may be incomplete: %s",
 			      saved->notes[i]);
 	saved_history_free(saved);
@@ -241,6 +241,8 @@ static void handover_add_incident(struct handover *handover, const struct incide
 static void handover_add_past(struct handover *handover, const struct settings *settings,
 			      struct saved_history *saved, struct saved_history *recording)
 {
+	for (size_t i = 0; i < saved->note_count; i++)
+		handover_note(handover, "%s", saved->notes[i]);
 	const struct timeline_span span = { handover->from_ms, handover->to_ms };
 	struct past_outages outages = past_outages_read_live(
 		saved, recording, &settings->clusters[0], &span, CLOCK_UNKNOWN);
@@ -271,8 +273,6 @@ static void handover_add_recorded(struct handover *handover, const struct settin
 	struct chosen_past past =
 		chosen_past_read_recorded(settings, handover->from_ms, handover->to_ms, &err);
 	struct saved_history *saved = past.saved;
-	for (size_t i = 0; saved != NULL && i < saved->note_count; i++)
-		handover_note(handover, "%s", saved->notes[i]);
 	if (saved != NULL)
 		handover_add_past(handover, settings, saved, past.recording);
 	else
@@ -309,8 +309,6 @@ static bool handover_add_saved(struct handover *handover, const struct settings 
 	const struct cluster_settings like = { .name = saved->cluster,
 					       .zone = settings_zone(settings) };
 	handover->cluster = CLUSTER_UNNAMED;
-	for (size_t i = 0; i < saved->note_count; i++)
-		handover_note(handover, "%s", saved->notes[i]);
 	handover_add_past(handover, settings, saved, NULL);
 	struct replay *replay = replay_new(saved, &like, false);
 	bool read = replay_to_ms(replay) != CLOCK_UNKNOWN &&

@@ -168,9 +168,8 @@ static bool job_read_state(struct leading *l)
 {
 	struct error err;
 	const struct cluster *cluster = engine_cluster(l->engine);
-	bool ok = cluster != NULL && cluster->cib != NULL
-			  ? job_state_read(&l->state, &cluster->cib->job, &err)
-			  : job_copy_read(l->engine, &l->state, &err);
+	bool ok = cluster_cib(cluster) != NULL ? job_state_read(&l->state, &cluster->cib->job, &err)
+					       : job_copy_read(l->engine, &l->state, &err);
 	if (!ok)
 		job_refuse(l, err.text, EXIT_UNKNOWN);
 	else
@@ -184,7 +183,7 @@ static const struct job *job_find_running(const struct leading *l, struct error 
 	const struct cluster *cluster = engine_cluster(l->engine);
 	if (l->state.name == NULL)
 		return error_null(err, "no job to resume%s",
-				  cluster == NULL || cluster->cib == NULL
+				  cluster_cib(cluster) == NULL
 					  ? " on this host, and the CIB is unavailable"
 					  : "");
 	return job_of_state(&l->state, l->own, l->own_count, err);
@@ -538,9 +537,8 @@ static void job_resume(struct leading *l)
 static const char *job_owner_in_cib(const struct leading *l)
 {
 	const struct cluster *cluster = engine_cluster(l->engine);
-	return cluster == NULL || cluster->cib == NULL
-		       ? NULL
-		       : cib_value(&cluster->cib->job, "holter-job-owner");
+	return cluster_cib(cluster) == NULL ? NULL
+					    : cib_value(&cluster->cib->job, "holter-job-owner");
 }
 
 /* Removing a state that another process has taken meanwhile succeeds, and does nothing. */

@@ -345,15 +345,22 @@ static bool review_add_named_confs(struct review *review, const struct settings 
 /* The kind of machine data in a document; MACHINE_TEXT_COUNT: none. */
 static enum machine_text review_machine_kind(enum saved_form form)
 {
-	switch (form) {
-	case SAVED_PACKAGES: return MACHINE_PACKAGES;
-	case SAVED_UNITS: return MACHINE_UNITS;
-	case SAVED_KERNEL: return MACHINE_KERNEL;
-	case SAVED_SBD_CONF: return MACHINE_SBD;
-	case SAVED_CERTIFICATES: return MACHINE_CERTIFICATES;
-	case SAVED_AGENTS: return MACHINE_AGENTS;
-	default: return MACHINE_TEXT_COUNT;
+	static const struct {
+		enum saved_form form;
+		enum machine_text text;
+	} kinds[] = {
+		{ SAVED_PACKAGES, MACHINE_PACKAGES },
+		{ SAVED_UNITS, MACHINE_UNITS },
+		{ SAVED_KERNEL, MACHINE_KERNEL },
+		{ SAVED_SBD_CONF, MACHINE_SBD },
+		{ SAVED_CERTIFICATES, MACHINE_CERTIFICATES },
+		{ SAVED_AGENTS, MACHINE_AGENTS },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
+		if (kinds[i].form == form)
+			return kinds[i].text;
 	}
+	return MACHINE_TEXT_COUNT;
 }
 
 /* The daemon that a document configures; CONF_DAEMON_COUNT: none. */
@@ -414,16 +421,17 @@ static void review_add_document(struct review *review, const struct network *net
 		return;
 	conf.facts = review_find_facts(network, conf.name);
 	bool ok = saved_history_read(saved, index, &conf.text, &err);
-	const bool is_conf = ok && conf.text.len > 0 && conf.daemon != CONF_DAEMON_COUNT;
-	ok = ok && (!is_conf || saved_history_read_packed(saved, index, &conf.raw, &err));
-	if (ok && is_conf && conf.daemon == CONF_HAPROXY) {
-		VEC_PUSH(haproxy, struct review_conf, conf);
-		return;
-	}
-	if (ok && is_conf)
-		ok = review_conf_add(review, &conf, until_ms, &err);
-	else if (ok && conf.text.len > 0)
+	const bool has_text = ok && conf.text.len > 0;
+	if (has_text && conf.daemon == CONF_DAEMON_COUNT) {
 		review_add_machine(review, document->node, what, conf.text.data, conf.text.len);
+	} else if (has_text) {
+		ok = saved_history_read_packed(saved, index, &conf.raw, &err);
+		if (ok && conf.daemon == CONF_HAPROXY) {
+			VEC_PUSH(haproxy, struct review_conf, conf);
+			return;
+		}
+		ok = ok && review_conf_add(review, &conf, until_ms, &err);
+	}
 	if (!ok) {
 		error_prefix(&err, "%s", document->source);
 		review_note(review, err.text);
@@ -520,14 +528,16 @@ static void review_simulate(struct review *review, const struct settings *settin
 	if (!has_status)
 		review_note(review, arena_printf(settings->arena, "node loss was not simulated: %s",
 						 err.text));
-	bool has_cib = has_status || review_read_configuration(saved, &text);
-	struct simulator *simulator =
-		has_cib ? simulator_new(text.data, text.len, limit_ms, &err) : NULL;
-	bytes_done(&text);
-	if (simulator == NULL && has_cib)
-		review_note(review, err.text);
-	if (simulator == NULL)
+	if (!has_status && !review_read_configuration(saved, &text)) {
+		bytes_done(&text);
 		return;
+	}
+	struct simulator *simulator = simulator_new(text.data, text.len, limit_ms, &err);
+	bytes_done(&text);
+	if (simulator == NULL) {
+		review_note(review, err.text);
+		return;
+	}
 	if (has_status)
 		review_simulate_losses(review, simulator, cluster, until_ms);
 	simulator_experiment(simulator, review, has_status);
@@ -634,12 +644,15 @@ static int review_add_file(struct review *review, const struct settings *setting
 		conf.daemon = CONF_HAPROXY;
 	else if ((input->detected.kinds & FILE_COROSYNC_CONF) != 0)
 		conf.daemon = CONF_COROSYNC;
-	const bool ok = review_read_text(input->path, &conf.raw, &conf.text, &err);
-	if (ok && conf.daemon == CONF_HAPROXY) {
+	if (!review_read_text(input->path, &conf.raw, &conf.text, &err)) {
+		review_conf_done(&conf);
+		return error_tell(&err, EXIT_NOT_READ);
+	}
+	if (conf.daemon == CONF_HAPROXY) {
 		VEC_PUSH(haproxy, struct review_conf, conf);
 		return 0;
 	}
-	if (ok && !review_conf_add(review, &conf, review_deadline_ms(settings), &err))
+	if (!review_conf_add(review, &conf, review_deadline_ms(settings), &err))
 		review_add_conf_message(
 			review,
 			&(struct conf_message){ .daemon = conf.daemon,
@@ -648,8 +661,6 @@ static int review_add_file(struct review *review, const struct settings *setting
 			arena_printf(settings->arena, "%s: its syntax",
 				     text_or(label, conf_daemons[conf.daemon].file)));
 	review_conf_done(&conf);
-	if (!ok)
-		return error_tell(&err, EXIT_NOT_READ);
 	return 0;
 }
 
@@ -717,7 +728,7 @@ static bool review_has_only_confs(const struct saved_history *saved)
 	bool has_conf = false;
 	for (size_t i = 0; i < saved->document_count; i++) {
 		const enum saved_form form = saved->documents[i].form;
-		if (form == SAVED_CIB || form == SAVED_CONFIGURATION)
+		if (saved_form_has_cib(form))
 			return false;
 		has_conf = has_conf || review_document_daemon(form) != CONF_DAEMON_COUNT;
 	}

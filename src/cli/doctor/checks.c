@@ -211,7 +211,7 @@ static bool checks_judge_poll(struct checker *c, const struct snapshot_source *s
 	if (c->access != NULL && snapshot_is_sudo_default(status->failure))
 		checks_fail_by_default(c, status->failure);
 	else if (!may_be_denied || !checks_lacks_role(c, role))
-		checks_fail(c, status->reason[0] == '\0' ? "no response" : status->reason);
+		checks_fail(c, text_if_empty(status->reason, "no response"));
 	return false;
 }
 

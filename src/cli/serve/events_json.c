@@ -61,7 +61,7 @@ static const char *events_json_resource(const struct event *event)
 
 static void events_json_emit_known(struct emitter *e, const char *key, const char *text)
 {
-	emit_text(e, key, text[0] == '\0' ? NULL : text);
+	emit_text(e, key, text_if_empty(text, NULL));
 }
 
 /* The id includes the cluster, since two clusters may number their events alike. */
@@ -96,7 +96,7 @@ static void events_json_emit_event(struct emitter *e, const struct entry *entry)
 	events_json_emit_known(e, "node", events_json_node(event));
 	events_json_emit_known(e, "guest", event->guest);
 	events_json_emit_known(e, "resource", events_json_resource(event));
-	emit_text(e, "subject", event->subject[0] == '\0' ? "cluster" : event->subject);
+	emit_text(e, "subject", text_if_empty(event->subject, "cluster"));
 	emit_text(e, "text", event->text);
 	emit_text(e, "source", event->part == EVENT_SEEN ? "holter serve" : "holter events");
 	emit_null(e, "cause");

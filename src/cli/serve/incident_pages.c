@@ -108,9 +108,8 @@ static void incident_pages_on_done(void *user, const struct outcome *outcome)
 {
 	struct incident_pages *pages = user;
 	struct incident_page *page = &pages->pages[pages->next];
-	const bool is_there = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0 &&
-			      pages->answer.len > 0;
-	const char *reason = outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text;
+	const bool is_there = outcome_succeeded(outcome) && pages->answer.len > 0;
+	const char *reason = outcome_complaint(outcome);
 	pages->next = (pages->next + 1) % PAGES;
 	pages->job = NULL;
 	free(page->recording);

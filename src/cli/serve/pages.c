@@ -214,7 +214,7 @@ struct pages *pages_new(const struct pages_options *options)
 
 static void pages_drop_clusters(struct pages *pages)
 {
-	for (size_t i = 0; pages->of_clusters != NULL && i < pages->cluster_count; i++)
+	for (size_t i = 0; i < pages->cluster_count; i++)
 		body_drop(pages->of_clusters[i].page);
 	free(pages->of_clusters);
 	pages->of_clusters = NULL;
@@ -458,8 +458,7 @@ static struct body *pages_find_incident(struct pages *pages, const struct kind *
 static bool pages_fits_query(struct pages *pages, const struct kind *kind,
 			     const struct server_query *query, size_t *cluster)
 {
-	if (!(kind->format == NULL || report_format_find(kind->format) != NULL) ||
-	    (kind->accept != NULL && strstr(query->accept, kind->accept) == NULL))
+	if (kind->accept != NULL && strstr(query->accept, kind->accept) == NULL)
 		return false;
 	if (kind->write_one == NULL)
 		return strcmp(kind->path, query->path) == 0;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/observations.h"
@@ -135,10 +136,10 @@ static const struct problems *redacted_problems(const struct problems *whole, st
 static void redacted_past_event(struct event *event)
 {
 	const struct statement statement = {
-		.name = event->subject[0] == '\0' ? "cluster" : event->subject,
+		.name = text_if_empty(event->subject, "cluster"),
 		.verb = VERB_COLON,
 		.state = event_is_logged(event) ? change_kind_name(event->logged) : "changed",
-		.location = event->location[0] == '\0' ? NULL : event->location,
+		.location = text_if_empty(event->location, NULL),
 	};
 	sentence_print(&statement, event->text, sizeof(event->text));
 	event_set_statement(event, &statement);

@@ -596,8 +596,7 @@ struct server *server_new(qb_loop_t *loop, const struct server_options *options,
 	if (server->daemon == NULL) {
 		server->why[strcspn(server->why, "\n")] = '\0';
 		error_set(err, "cannot start the server: %s",
-			  server->why[0] != '\0' ? server->why
-						 : "libmicrohttpd reported no reason");
+			  text_if_empty(server->why, "libmicrohttpd reported no reason"));
 		free(server);
 		return NULL;
 	}
