@@ -334,7 +334,7 @@ static const char *action_menu_constrained_name(const struct cluster *cluster,
 				  : CLUSTER_NONE;
 	const struct cib_resource *r = at == CLUSTER_NONE ? NULL : cluster->resources[at].cib;
 	while (r != NULL && !action_menu_is_constrained(cluster->cib, r->id))
-		r = r->parent < 0 ? NULL : &cluster->cib->resources[r->parent];
+		r = cib_parent(cluster->cib, r);
 	return r == NULL ? NULL : r->id;
 }
 

@@ -99,7 +99,7 @@ static bool node_polls_has_host(const struct node_polls *polls, const char *node
 		const char *host = poller_get_source(query->poller)->host;
 		const struct section *section = poller_section(query->poller);
 		const char *name = section == NULL ? NULL : section->data.tools->node;
-		if ((name != NULL && host_is_same(name, node)) ||
+		if (host_is_same(name, node) ||
 		    (host != NULL && host_is_same(host_name(host), node)))
 			return true;
 	}

@@ -129,7 +129,7 @@ static bool services_find_host(const struct services_asked *asked, const char *h
 		*host = services_find_among(c->hosts, c->host_count, node);
 	for (size_t i = 0; *host == NULL && i < c->haproxy_count; i++)
 		*host = services_find_among(c->haproxy[i].hosts, c->haproxy[i].host_count, node);
-	if (*host != NULL || (here != NULL && host_is_same(here, node)))
+	if (*host != NULL || host_is_same(here, node))
 		return true;
 	bool by_name = asked->wanted != NULL && asked->options.live;
 	*host = by_name && host_check(node, strlen(node), NULL) ? node : NULL;

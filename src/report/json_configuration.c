@@ -43,11 +43,6 @@ void emit_configuration(struct emitter *e, const struct snapshot *snapshot)
 	emit_close(e);
 }
 
-static const char *node_name(const struct cluster *cluster, size_t node)
-{
-	return node == CLUSTER_NONE ? NULL : cluster->nodes[node].name;
-}
-
 static const char *resource_key(const struct cluster *cluster, size_t resource)
 {
 	return resource == CLUSTER_NONE ? NULL : cluster->resources[resource].key;
@@ -59,7 +54,7 @@ static void emit_vip(struct emitter *e, const struct cluster *cluster,
 	emit_text(e, "id", vip->id);
 	emit_text(e, "resource", resource_key(cluster, vip->resource));
 	emit_text(e, "address", vip->address);
-	emit_text(e, "node", node_name(cluster, vip->node));
+	emit_text(e, "node", cluster_node_name(cluster, vip->node));
 	emit_open(e, "frontends", '[', true);
 	for (size_t i = 0; i < vip->proxy_count; i++)
 		emit_text(e, NULL, cluster->proxies[vip->proxies[i]].row->proxy);
@@ -96,7 +91,7 @@ void emit_joined(struct emitter *e, const struct cluster *cluster)
 	for (size_t i = json_list(e, "instances"); json_next(e, &i, cluster->instance_count);) {
 		const struct cluster_instance *instance = &cluster->instances[i];
 		emit_text(e, "instance", instance->name);
-		emit_text(e, "node", node_name(cluster, instance->node));
+		emit_text(e, "node", cluster_node_name(cluster, instance->node));
 		emit_text(e, "resource", resource_key(cluster, instance->resource));
 	}
 	if (network_of(cluster)->host_count > 0)

@@ -21,7 +21,7 @@ static void json_inventory_emit_link(struct emitter *e, const struct cluster *c,
 {
 	static const struct network_daemon unknown;
 	const struct network_daemon *daemon = link.owner == NULL ? &unknown : link.owner->daemon;
-	const char *node = link.node == CLUSTER_NONE ? NULL : c->nodes[link.node].name;
+	const char *node = cluster_node_name(c, link.node);
 	emit_text(e, "basis", links_basis_word(link.basis));
 	emit_text(e, "gap", links_gap_word(link.gap));
 	emit_text(e, "host", link.host == NULL ? node : link.host->name);

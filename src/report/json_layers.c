@@ -150,7 +150,7 @@ void emit_proxy(struct emitter *e, const struct cluster *cluster, const struct c
 	emit_text(e, "type", hap_type_name(r->type));
 	emit_text(e, "status", r->status);
 	emit_text(e, "state", hap_state_name(r->state));
-	emit_text(e, "node", proxy->node == CLUSTER_NONE ? NULL : cluster->nodes[proxy->node].name);
+	emit_text(e, "node", cluster_node_name(cluster, proxy->node));
 	emit_truth(e, "check_running", r->check_running);
 	for (int i = 0; i < HAP_TEXT_COUNT; i++)
 		emit_text(e, hap_text_json((enum hap_text)i), r->texts[i]);

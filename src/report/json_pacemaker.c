@@ -87,7 +87,7 @@ void emit_resource(struct emitter *e, const struct cluster *cluster,
 	}
 	if (r->kind == PCMK_CLONE)
 		emit_truth(e, "promotable", r->promotable);
-	if (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE)
+	if (pacemaker_has_instances(r->kind))
 		emit_truth(e, "unique", r->unique);
 	if (r->kind == PCMK_BUNDLE) {
 		emit_text(e, "image", r->image);

@@ -284,8 +284,7 @@ static void walk(struct tree *tree, size_t index, size_t end)
 		const struct pcmk_resource *r = cluster->resources[index].pcmk;
 		if (is_left_out(tree, index)) {
 			index = resource_end(cluster, index);
-		} else if ((r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE) &&
-			   r->depth < FOLD_DEPTH_MAX) {
+		} else if (pacemaker_has_instances(r->kind) && r->depth < FOLD_DEPTH_MAX) {
 			put_instances(tree, index);
 			index = resource_end(cluster, index);
 		} else {

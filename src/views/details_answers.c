@@ -434,7 +434,7 @@ static bool details_answer_add_rotation(struct details *d, size_t index)
 	}
 	const struct path *path = world_path(d->wc);
 	const uint32_t service = path_service(path, server->row->proxy);
-	const bool is_down = service != PATH_NONE && path_hop(path, service)->state == HOP_DOWN;
+	const bool is_down = path_is_down(path, service);
 	const char *doubt = words_server_is_outdated(d->wc, server) ? ", but its node is gone"
 			    : path_is_failing(path, index) ? ", but its requests are failing"
 			    : path_has_fault(path, path_server(path, index), FAULT_SOME_ERRORS)

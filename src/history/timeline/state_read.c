@@ -440,8 +440,7 @@ static void state_read_learn_resources(struct state_reader *r, const struct pace
 		const char *unit = NULL;
 		for (int32_t up = resource->parent; up >= 0; up = now->resources[up].parent) {
 			unit = now->resources[up].id;
-			if (now->resources[up].kind == PCMK_CLONE ||
-			    now->resources[up].kind == PCMK_BUNDLE)
+			if (pacemaker_has_instances(now->resources[up].kind))
 				flags |= TIMELINE_CLONED;
 		}
 		reported_learn_resource(r->reported, resource->id, unit, resource->agent, flags);

@@ -130,7 +130,7 @@ static size_t metrics_haproxy_subject(struct metrics *m, const struct cluster *c
 		if (strcmp(cluster->instances[i].name, proxy->instance) == 0)
 			node = cluster->instances[i].node;
 	}
-	const char *node_name = node == CLUSTER_NONE ? NULL : cluster->nodes[node].name;
+	const char *node_name = cluster_node_name(cluster, node);
 	if (row->type == HAP_SERVER || row->type == HAP_LISTENER)
 		labels[count++] = (struct metric_label){ hap_type_name(row->type), row->name };
 	labels[count++] = (struct metric_label){ "haproxy", proxy->instance };

@@ -67,7 +67,7 @@ static const char *metrics_pacemaker_container(const struct pacemaker *p, size_t
 {
 	for (int32_t at = p->resources[i].parent; at >= 0; at = p->resources[at].parent) {
 		const enum pcmk_kind kind = p->resources[at].kind;
-		if (group ? kind == PCMK_GROUP : kind == PCMK_CLONE || kind == PCMK_BUNDLE)
+		if (group ? kind == PCMK_GROUP : pacemaker_has_instances(kind))
 			return p->resources[at].id;
 	}
 	return "";

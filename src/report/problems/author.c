@@ -69,8 +69,7 @@ static struct author author_of_change(const struct world_cluster *wc, const stru
 				      struct arena *arena)
 {
 	const struct statement statement = event_statement(change);
-	const char *tool =
-		statement.reason == NULL ? "" : arena_printf(arena, " via %s", statement.reason);
+	const char *tool = arena_prefixed(arena, " via ", statement.reason);
 	if (statement.location == NULL)
 		return (struct author){ .words =
 						arena_printf(arena, "%s%s", statement.name, tool) };
@@ -93,7 +92,7 @@ static const char *author_changed_name(const struct world_cluster *wc, const str
 	if (option == NULL || p->about.kind == ENTITY_CLUSTER)
 		return option;
 	const struct cib *cib = wc->cluster == NULL ? NULL : wc->cluster->cib;
-	const struct cib_resource *r = cib == NULL ? NULL : cib_resource_find(cib, p->about.name);
+	const struct cib_resource *r = cib_resource_find(cib, p->about.name);
 	for (size_t i = 0; r != NULL && i < r->meta.count; i++) {
 		const struct cib_pair *meta = &r->meta.items[i];
 		if (text_is_choice(option, meta->name) && override_is_set(meta->name, meta->value))

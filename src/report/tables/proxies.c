@@ -136,8 +136,7 @@ CELL(get_check)
 CELL(get_node)
 {
 	const struct cluster_proxy *proxy = proxy_at(wc, row);
-	const char *name =
-		proxy->node == CLUSTER_NONE ? NULL : wc->cluster->nodes[proxy->node].name;
+	const char *name = cluster_node_name(wc->cluster, proxy->node);
 	/* A server that is called after its node has said it. */
 	return name == NULL || strcmp(name, proxy->row->name) == 0 ? cell_none() : cell_text(name);
 }

@@ -352,8 +352,7 @@ CELL(services_merged_nodes)
 	const struct cluster_proxy *server = server_at(wc, row);
 	if (server == NULL)
 		return service_nodes(wc, services_shown_at(wc, row), now_ms, scratch);
-	const char *node =
-		server->node == CLUSTER_NONE ? NULL : wc->cluster->nodes[server->node].name;
+	const char *node = cluster_node_name(wc->cluster, server->node);
 	return node == NULL || strcmp(node, server->row->name) == 0 ? cell_none() : cell_text(node);
 }
 

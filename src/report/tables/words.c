@@ -145,7 +145,7 @@ enum mark node_mark(const struct cluster *cluster, const struct cluster_node *no
 		return node->servers_mark;
 	enum mark mark = node_pacemaker_mark(cluster, node);
 	const struct pcmk_node *p = node->pcmk;
-	bool is_up = pacemaker_node_is_online(p) && p->pending != TRI_TRUE;
+	bool is_up = pacemaker_node_has_joined(p);
 	bool amiss = node->instances_failed > 0 ||
 		     (node->coro != NULL && node->coro->member == TRI_FALSE);
 	return is_up && amiss && mark < MARK_WARNING ? MARK_WARNING : mark;

@@ -237,7 +237,7 @@ static enum mark sum_mark(const struct cluster *cluster, size_t index)
 		return MARK_WARNING;
 	if (sum.units == 0)
 		return MARK_OFF;
-	if (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE)
+	if (pacemaker_has_instances(r->kind))
 		return is_wanted(r) && lacks_instance(cluster, index, &sum) ? MARK_WARNING
 									    : MARK_OK;
 	if (sum.running == sum.leaves)
