@@ -244,7 +244,7 @@ static void a_change_is_named_with_its_author(void **state)
 /* Another transition has ended just before. */
 static void a_later_change_is_the_cause_only_of_work_on_its_resource(void **state)
 {
-	static const char *const resources[] = { "db", "other" };
+	static const char *const resources[] = { "other", "db", "site" };
 	for (size_t i = 0; i < ARRAY_SIZE(resources); i++) {
 		struct history *history = history_new();
 		old_values_note(&history->old_values,
@@ -254,11 +254,15 @@ static void a_later_change_is_the_cause_only_of_work_on_its_resource(void **stat
 						     .is = "5432",
 						     .at_ms = NOW - 26000 });
 		struct builder *b = build_chain(25000, -1);
+		struct pcmk_resource *site = builder_resource(b, NULL, PCMK_GROUP, "site", NULL);
+		builder_run(b, builder_resource(b, site, PCMK_PRIMITIVE, "fs", "ocf:a:b"),
+			    PCMK_ROLE_STOPPING, "n1");
+		record(b, "fs", "n1", "stop", 25000, -1);
 		record(b, "api", "n1", "stop", 50000, 500);
 		struct judged judged = { .cluster = builder_join(b, NULL, 0) };
 		judged.problems = problems_judge(judged.cluster, history, NOW, NULL);
 		assert_int_equal(judged.problems->transition->trigger.kind == TRIGGER_CHANGE,
-				 i == 0);
+				 i > 0);
 		judged_done(&judged);
 		history_free(history);
 	}

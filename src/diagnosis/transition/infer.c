@@ -169,6 +169,7 @@ static bool infer_describe(struct pacemaker_work *work)
 	if ((t->total == 0 && t->awaited.task <= AWAITED_MONITOR) ||
 	    !infer_is_active(work, infer_longest_pause_ms(work)))
 		return false;
+	infer_list_resources(work);
 	trigger_find_other(work);
 	/* The recovery from a node's loss is no part of its return. */
 	int64_t from_ms = -1;
@@ -177,7 +178,6 @@ static bool infer_describe(struct pacemaker_work *work)
 					      cluster_node_find(work->cluster, t->trigger.node));
 	for (size_t h = 0; h < pacemaker->history_count; h++)
 		infer_count_done(work, &pacemaker->history[h], from_ms);
-	infer_list_resources(work);
 	return true;
 }
 

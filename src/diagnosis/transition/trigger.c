@@ -128,7 +128,7 @@ static void trigger_offer_change(struct pacemaker_work *work, const struct old_v
 		return;
 	const char *resource = change->kind == OLD_VALUE_NODE_ATTRIBUTE ? NULL : change->owner;
 	const bool is_worked_on =
-		t->awaited.waited_ms >= 0 && work_unfinished(work, resource) != NULL;
+		t->awaited.waited_ms >= 0 && map_get(&t->resources, resource) != MAP_NONE;
 	const int64_t began_ms = is_worked_on ? work->now_ms - t->awaited.waited_ms : t->began_ms;
 	if (change->at_ms > began_ms + NOTICED_MS)
 		return;
