@@ -201,7 +201,8 @@ static void incident_find_failed(const struct settings *settings, const struct w
 					    incident->from_ms, to_ms);
 	vec_done(&counts.items);
 	const struct incident_log_entry *entry = incident->recorded;
-	if (entry != NULL && incident_log_has_outages(entry))
+	/* A silent source or a lost margin fails no request, so those are another incident's. */
+	if (entry != NULL && (entry->depth <= DEPTH_MARGIN || incident_log_has_outages(entry)))
 		client_errors_take_costs(&report->failed, entry->costs, entry->services.count);
 }
 
