@@ -124,6 +124,25 @@ static void a_second_fault_is_a_second_incident_at_once(void **state)
 	assert_int_equal(live_incident_first(problems)->cause.id, PROBLEM_APPLICATION_ERRORS);
 }
 
+static void the_last_servers_to_return_are_no_fault_of_their_node(void **state)
+{
+	const struct problem down =
+		make(PROBLEM_BACKEND_DOWN,
+		     (struct entity){ ENTITY_BACKEND, "neutron", NULL, "neutron" });
+	struct problem node = on_node(PROBLEM_NODE_SERVERS_DOWN, "ctl2");
+	node.severity = SEVERITY_WARNING;
+	SEE(20, down);
+	const char *id = only_id();
+	SEE(2, node, effect(server_down("neutron", "ctl2")));
+	assert_string_equal(only()->id, id);
+	CALM(120);
+	assert_int_equal(live_incident_in_hindsight(live_incident_last_ended(problems)).cause.id,
+			 PROBLEM_BACKEND_DOWN);
+	SEE(20, down);
+	SEE(2, node, effect(server_down("nova_osapi", "ctl2")), down);
+	assert_int_equal(problems->incidents->open_count, 2);
+}
+
 static struct problem unit_fails(const char *unit, const char *node)
 {
 	struct problem p = on_node(PROBLEM_NODE_SERVERS_DOWN, node);
@@ -1208,6 +1227,7 @@ int main(void)
 		TEST(a_pending_finding_keeps_the_incident_of_its_resource_open),
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
 		TEST(a_card_keeps_the_downtime_while_a_failure_stands),
+		TEST(the_last_servers_to_return_are_no_fault_of_their_node),
 		TEST(equal_codes_at_one_location_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),

@@ -90,6 +90,20 @@ static bool ownership_is_foreign(const struct live_incident *it, const struct pr
 		 same_text(it->cause.subject, p->subject));
 }
 
+/* The servers of backends that were down return one by one, and the last ones look like a fault of
+ * their node. They are then judged like the first of them. */
+static struct fault_location ownership_locate(const struct incident_update *update,
+					      const struct live_incident *it,
+					      const struct incident_root *root)
+{
+	const size_t effect = root->index + 1;
+	if (it->cause.id != PROBLEM_BACKEND_DOWN ||
+	    root->problem->id != PROBLEM_NODE_SERVERS_DOWN || root->location.is_primary ||
+	    problem_effects_end(update->problems, root->index) == effect)
+		return root->location;
+	return fault_location_of(update->problems, effect);
+}
+
 static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
@@ -109,8 +123,9 @@ static bool ownership_claims(const struct incident_update *update,
 	if (root->problem->id == PROBLEM_PROBE_FAILED && it->cause.id == PROBLEM_PROBE_FAILED &&
 	    draft->is_new && update->is_continuous && !it->is_from_start)
 		return true;
+	const struct fault_location location = ownership_locate(update, it, root);
 	if (it->phase != LIVE_OVER)
-		return claim_explains(update->problems->path, it, &root->location,
+		return claim_explains(update->problems->path, it, &location,
 				      ownership_is_timely(update, draft));
 	/* A fault that flaps is one incident. */
 	return update->is_continuous && !it->location.is_standing && !root->location.is_standing &&
