@@ -4,6 +4,7 @@
 /* Turns the results of polls and queries into snapshots, and passes on each joined cluster. */
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "base/io/process_tag.h"
@@ -22,6 +23,7 @@
 #include "engine/stored/requests_file.h"
 #include "model/cib.h"
 #include "model/network/passive.h"
+#include "model/visibility.h"
 
 void engine_notify(struct engine *engine, bool news)
 {
@@ -139,10 +141,31 @@ static void engine_give_up_suspended(struct engine *engine)
 	}
 }
 
+/* While no source responds, a timeout is no evidence against any one of them. They return one by
+ * one, and an HAProxy that is still to be read would seem to hang. */
+static void engine_follow_return(struct engine *engine)
+{
+	const struct snapshot *before = engine->snapshot;
+	bool is_back = false;
+	for (size_t i = 0; i < MIN(engine->pollers.count, before->source_count); i++) {
+		const struct snapshot_source *source = &before->sources[i];
+		if (!visibility_expects_data(source))
+			continue;
+		if (!visibility_is_lost(source))
+			return;
+		is_back |= visibility_has_failed(source) &&
+			   poller_status(engine_poller(engine, i))->state == FETCH_OK;
+	}
+	for (size_t i = 0; is_back && i < engine->pollers.count; i++)
+		poller_excuse_timeout(engine_poller(engine, i));
+}
+
 static void engine_publish_now(void *data)
 {
 	struct engine *engine = data;
 	engine_give_up_suspended(engine);
+	if (engine->snapshot != NULL && !engine->options.once)
+		engine_follow_return(engine);
 	engine_publish(engine);
 	engine_notify(engine, engine->has_news);
 	if (!engine_is_tapped(engine) && (!engine->options.once || engine_is_answered(engine)))

@@ -134,6 +134,15 @@ void poller_give_up_suspended(struct poller *poller)
 	poller_arm_retry(poller);
 }
 
+void poller_excuse_timeout(struct poller *poller)
+{
+	if (poller->status.state != FETCH_FAILED || poller->status.failure != FAILURE_LATE)
+		return;
+	poller->status.is_delay_ours = true;
+	poller_drop_fetch(poller);
+	poller_read(poller);
+}
+
 struct section *poller_beside(const struct poller *poller)
 {
 	return poller->beside;

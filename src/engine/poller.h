@@ -40,6 +40,9 @@ void poller_read_anew(struct poller *poller);
  * of the last one asks for a longer pause. */
 void poller_read_again(struct poller *poller);
 
+/* If the last reading has timed out, blames the network for that, and begins a new one. */
+void poller_excuse_timeout(struct poller *poller);
+
 /* The source has changed: reads again at once, or as soon as the last reading's cost allows; the last of many
  * changes is always read. */
 void poller_nudge(struct poller *poller);
