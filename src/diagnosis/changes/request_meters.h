@@ -8,6 +8,7 @@
 #pragma once
 
 #include "diagnosis/changes/diversions.h"
+#include "diagnosis/requests/lulls.h"
 #include "diagnosis/requests/request_series.h"
 
 struct history;
@@ -28,6 +29,7 @@ struct request_meter_signs {
 	int64_t served_ms; /* of the last round with a success */
 	int64_t failed_ms; /* of the last one with an unusual share of failures */
 	int64_t reloaded_ms; /* of the first poll after a reload or holter's start */
+	struct lulls lulls;
 	bool is_waiting; /* a server has responded to none of its latest HTTP requests */
 	bool may_be_cut_off; /* it has had no request, while a frontend has begun to refuse all */
 };

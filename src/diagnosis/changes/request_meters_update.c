@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/cache_hits.h"
 #include "diagnosis/changes/history.h"
+#include "model/live_incident.h"
 #include "model/network/network.h"
 
 #define KEEPS_UP_LEAST 3
@@ -495,6 +496,19 @@ static bool request_meters_has_only_refused(const struct request_meter *meter,
 		       DETECTOR_TOTAL_LEAST;
 }
 
+static void request_meters_note_use(const struct history *history, const struct history_row *own,
+				    const struct request_increase *more)
+{
+	const struct served_readings *r = own->served;
+	struct request_meter *meter = own->meter.whole;
+	if (requests_increase(&r->previous, &r->last, SERVED_BEGUN) + more->all == 0)
+		return;
+	const struct service_level *level = live_incidents_level(history->incidents, meter->name);
+	lulls_note_requests(&meter->signs.lulls, own->read_ms - more->ms, own->read_ms,
+			    meter->signs.served_ms,
+			    level != NULL && level->severity > SEVERITY_INFO);
+}
+
 void request_meters_add(struct history *history, const struct cluster *cluster, size_t index,
 			const struct request_meter_reading *reading)
 {
@@ -549,6 +563,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 
 	struct request_increase more = request_meters_count(meter, cluster, &served, reading);
 	if (r->previous.ms >= 0) {
+		request_meters_note_use(history, own, &more);
 		/* An earlier release's file has the counters, but no series. */
 		if (meter->seen_ms == 0 || own->type == HAP_FRONTEND)
 			request_meters_seed(meter, &served, reading->uptime_ms - more.ms,

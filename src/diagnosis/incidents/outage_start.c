@@ -22,10 +22,28 @@
 /* A sign is confirmed within this time, or it had another reason, such as clients that paused. */
 #define SIGN_MS 30000
 
-/* Each of the next three returns the time of a sign, or 0. */
+/* Each of the next four returns a time, or 0. */
 
-static int64_t outage_start_by_requests(const struct incident_update *update, const char *service)
+/* A resource was still running at the monitor before the one that failed. */
+static int64_t outage_start_find_last_monitor(const struct path *path, uint32_t service)
 {
+	const struct hop *root = path_hop(path, path_root_cause(path, service));
+	const struct pacemaker *status = path->cluster->pacemaker;
+	int64_t found_ms = 0;
+	for (size_t i = 0; root->kind == HOP_RESOURCE && i < status->failure_count; i++) {
+		const struct pcmk_failure *failure = &status->failures[i];
+		if (failure->interval_ms > 0 &&
+		    same_text(failure->resource, status->resources[root->at].id))
+			found_ms = MAX(found_ms, failure->last_change.ms - failure->exec_ms -
+							 failure->interval_ms);
+	}
+	return found_ms;
+}
+
+static int64_t outage_start_by_requests(const struct incident_update *update, const char *service,
+					uint32_t hop)
+{
+	const struct path *path = update->problems->path;
 	const struct request_meter_signs *signs =
 		request_meters_find_signs(update->history, service);
 	if (signs->served_ms == 0 || !incident_is_within(update, signs->served_ms, SIGN_MS))
@@ -33,7 +51,15 @@ static int64_t outage_start_by_requests(const struct incident_update *update, co
 	const struct recent_requests *usual =
 		&request_meters_find(update->history, HAP_BACKEND, service)->series.successes;
 	const double wait_ms = MISSED_SUCCESSES * (usual->ms + 1) / MAX(usual->good, 1e-9);
-	return signs->served_ms + MISSED_LAG_MS + (int64_t)MIN(wait_ms, SIGN_MS);
+	const int64_t due_ms = signs->served_ms + MISSED_LAG_MS + (int64_t)MIN(wait_ms, SIGN_MS);
+	/* A backend that its clients reach counts each of them, so a lull there is their own. */
+	const struct lulls *lulls = &signs->lulls;
+	if (lulls->used_ms > signs->served_ms)
+		return MAX(due_ms, lulls->to_ms);
+	if (path_find_on_chain(path, hop, HOP_BACKEND) != PATH_NONE)
+		return MAX(due_ms, signs->read_ms);
+	const int64_t paused_ms = signs->served_ms + lulls_usual_ms(lulls);
+	return MAX(MAX(due_ms, paused_ms), outage_start_find_last_monitor(path, hop));
 }
 
 /* Corosync's links fail long before its token times out. */
@@ -68,7 +94,7 @@ struct downtime_edge outage_start_find(const struct incident_update *update, con
 	const uint32_t hop = path_service(update->problems->path, service);
 	const int64_t served_ms = request_meters_find_signs(update->history, service)->served_ms;
 	const int64_t signs_ms[] = {
-		outage_start_by_requests(update, service),
+		hop == PATH_NONE ? 0 : outage_start_by_requests(update, service, hop),
 		hop == PATH_NONE ? 0 : outage_start_by_root(update, hop),
 	};
 	struct downtime_edge began = { update->last_ms, update->now_ms };
