@@ -10,7 +10,10 @@
 #include "base/same.h"
 #include "diagnosis/incidents/claim.h"
 #include "diagnosis/incidents/fault_location.h"
+#include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/update.h"
+#include "diagnosis/path/graph.h"
+#include "model/cluster.h"
 #include "model/reason.h"
 #include "model/running_transition.h"
 
@@ -67,6 +70,16 @@ static bool ownership_is_timely(const struct incident_update *update,
 	return incident_is_within(update, draft->it.active_ms, INCIDENT_SPREAD_MS);
 }
 
+/* Counters that are read again have the failures of all the time out of sight. They can return
+ * before Pacemaker's status does. */
+static bool ownership_is_back_in_sight(const struct incident_update *update,
+				       const struct live_incident *it)
+{
+	return it->health == HEALTH_UNKNOWN && it->location.depth >= DEPTH_FRONT &&
+	       (!live_incident_floor(update->after, it).is_unseen ||
+		levels_is_blind(update->problems->path->cluster->snapshot, SECTION_PACEMAKER));
+}
+
 /* A risk that remains after a fault is gone would keep that incident open forever. So would a host
  * that holter cannot read again, once it has had its time to start. */
 static bool ownership_outlasts(const struct incident_update *update,
@@ -111,6 +124,8 @@ static bool ownership_claims(const struct incident_update *update,
 	if (it->merged_into != NULL || ownership_is_foreign(it, root->problem) ||
 	    ownership_outlasts(update, draft, root))
 		return false;
+	if (root->location.depth == DEPTH_CLIENTS && ownership_is_back_in_sight(update, it))
+		return true;
 	/* What Pacemaker restarts belongs to the fault that it is recovering from. */
 	if (root->location.is_passing && draft->first != NULL &&
 	    running_transition_of(update->problems, draft->first->index) != NULL)
@@ -291,9 +306,25 @@ static bool ownership_has_become_effect(const struct incident_update *update,
 	return false;
 }
 
-static bool ownership_began_together(const struct incident_draft *a, const struct incident_draft *b)
+/* A fault that returns, as when a node is lost again, has its first symptoms again. */
+static bool ownership_began_together(const struct incident_draft *whole,
+				     const struct incident_draft *part)
 {
-	return llabs(a->it.seen_ms - b->it.seen_ms) < INCIDENT_SPREAD_MS;
+	const int64_t seen_ms = part->it.seen_ms;
+	return MIN(llabs(whole->it.seen_ms - seen_ms), llabs(whole->it.rose_ms - seen_ms)) <
+	       INCIDENT_SPREAD_MS;
+}
+
+/* Whether holter first learns of a node's trouble after its fencing, as when it had lost access. */
+static bool ownership_is_unseen_fencing(const struct incident_draft *whole,
+					const struct live_incident *part)
+{
+	const struct live_incident *it = &whole->it;
+	const bool is_late =
+		part->health == HEALTH_UNKNOWN || it->began_ms < it->seen_ms - INCIDENT_CONFIRM_MS;
+	return whole->is_new && is_late && it->location.depth == DEPTH_NODE &&
+	       !it->location.is_lost_node && !it->location.is_standing &&
+	       same_text(it->location.at.node, part->location.at.node);
 }
 
 /* Otherwise it was an earlier fault, which the new one only masks. A daemon's fault can take
@@ -308,7 +339,8 @@ static bool ownership_was_symptom(const struct incident_update *update,
 		return true;
 	/* It has lost its services a poll earlier if the fencing first showed as a failed source. */
 	const bool has_escalated =
-		ownership_is_condemned(&whole->it) &&
+		(ownership_is_condemned(&whole->it) ||
+		 ownership_is_unseen_fencing(whole, &part->it)) &&
 		(part->it.phase == LIVE_FAILING ||
 		 incident_is_within(update, part->it.served_ms, INCIDENT_SPREAD_MS));
 	if (has_escalated)

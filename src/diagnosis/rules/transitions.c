@@ -261,8 +261,10 @@ static void transitions_check_node(struct rule_context *ctx, const struct cluste
 	};
 	if (!is_trigger && !back.is_recent)
 		return;
+	/* Once its incident is over, a resource that restarts there has another reason. */
 	const bool is_awaited = rules_is_joining(ctx, node) ||
-				(is_trigger && same_text(t->awaited.node, node->name));
+				(is_trigger && same_text(t->awaited.node, node->name) &&
+				 !nodes_is_past_fencing(ctx, node->name));
 	if (!is_awaited && transitions_has_recovered(ctx, node->name))
 		return;
 	/* A node that is merely joining is no problem, unless holter knows that it was gone. */
