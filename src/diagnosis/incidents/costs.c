@@ -94,6 +94,47 @@ static void costs_add_time(struct incident_update *update, struct incident_draft
 	map_done(&index);
 }
 
+/* Pacemaker can restart a VIP, or move it off a fenced node, between two polls. Returns when an
+ * incident may have made it do so, or -1. */
+static int64_t costs_date_restart(const struct incident_draft *draft)
+{
+	const struct incident_root *root = draft->first;
+	if (root == NULL)
+		return -1;
+	if (root->location.depth == DEPTH_FRONT && root->problem->id == PROBLEM_FAILED_ACTION)
+		return root->problem->since_ms;
+	return draft->it.fencing_count == 0 ? -1
+					    : draft->it.fencings[draft->it.fencing_count - 1].at_ms;
+}
+
+/* Such an outage leaves only a lull in the requests. */
+static void costs_add_missed(struct incident_update *update, struct incident_draft *draft)
+{
+	const struct path *path = update->problems->path;
+	struct live_incident *it = &draft->it;
+	struct map index = { 0 };
+	const int64_t at_ms = costs_date_restart(draft);
+	if (!incident_is_within(update, at_ms, INCIDENT_BOOT_MS))
+		return;
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		const struct service_cost missed =
+			live_outages_take_missed(update, levels_name(path, *service), at_ms);
+		if (missed.service == NULL)
+			continue;
+		if (index.used == 0) {
+			recurrence_note_missed(update, draft);
+			index = costs_open(it, path->services.count, update->scratch);
+		}
+		struct service_cost *cost = costs_get(it, &index, missed.service);
+		cost->was_down = true;
+		cost->failing_ms += missed.failing_ms;
+		cost->down_from_ms = missed.down_from_ms;
+		cost->down_to_ms = missed.down_to_ms;
+		it->began_ms = MIN(it->began_ms, missed.down_from_ms);
+	}
+	map_done(&index);
+}
+
 /* Whether requests that fail now can be due to an incident that has no failing service. */
 static bool costs_is_recent(const struct incident_update *update,
 			    const struct incident_draft *draft)
@@ -117,14 +158,44 @@ static void costs_charge(const struct incident_update *update, struct incident_d
 		   update->scratch);
 }
 
+/* The incident that explains a service's state now, or NULL. */
+static struct incident_draft *costs_find_owner(const struct incident_update *update,
+					       const char *service)
+{
+	const size_t root = map_get(&update->problems->path->service_causes, service);
+	return root == MAP_NONE ? NULL : update->owners[root];
+}
+
+/* After a repair, health checks take some seconds to pass, and requests to show that. An older fault on the service's path, such
+ * as a lost node, would get the blame for those. */
+static void costs_keep_aftermath(struct incident_update *update, struct incident_draft *draft,
+				 struct map *charged)
+{
+	const struct live_incident *it = &draft->it;
+	if (it->phase != LIVE_FAILING ||
+	    (it->cause_gone_ms >= 0 &&
+	     !incident_is_within(update, it->cause_gone_ms, INCIDENT_SPREAD_MS)))
+		return;
+	const bool is_repaired = draft->first == NULL || it->cause_gone_ms >= 0;
+	for (size_t i = 0; i < live_incident_count_hit(it); i++) {
+		const char *name = live_incident_hit(it, i);
+		const struct service_level *level = live_incidents_level(update->after, name);
+		const struct incident_draft *other = costs_find_owner(update, name);
+		if (level != NULL && other != NULL && other != draft &&
+		    (is_repaired || level->witness == SEEN_IN_REQUESTS) &&
+		    !incident_is_within(update, other->it.rose_ms, 2 * update->hold_ms) &&
+		    map_add(charged, level->service, 0))
+			costs_charge(update, draft, level);
+	}
+}
+
 /* Charges a service to the incident that explains it now. It is listed once in `charged`. */
 static void costs_charge_service(struct incident_update *update, uint32_t index,
 				 struct map *charged)
 {
 	const struct path *path = update->problems->path;
 	const struct hop *service = path_hop(path, index);
-	const size_t root = map_get(&path->service_causes, service->name);
-	struct incident_draft *draft = root == MAP_NONE ? NULL : update->owners[root];
+	struct incident_draft *draft = costs_find_owner(update, service->name);
 	if (draft == NULL || service->mark == MARK_UNKNOWN)
 		return;
 	const char *name = levels_name(path, index);
@@ -343,6 +414,8 @@ void costs_count(struct incident_update *update)
 	bool has_costs = false;
 	all->are_all_served =
 		path->services.count > 0 && all->level_count == 0 && !path_impact_is_in_doubt(path);
+	for (size_t i = 0; i < update->count; i++)
+		costs_keep_aftermath(update, &update->drafts[i], &charged);
 	VEC_FOREACH (const uint32_t, index, &path->services) {
 		const struct hop *service = path_hop(path, *index);
 		all->service_count += !path_impact_is_duplicate(path, *index);
@@ -373,6 +446,7 @@ void costs_count(struct incident_update *update)
 		if (draft->does_harm || draft->down.count + draft->failing.count > 0)
 			recurrence_close_earlier(update, draft);
 		costs_add_time(update, draft);
+		costs_add_missed(update, draft);
 		has_costs = has_costs || draft->it.cost_count > 0;
 	}
 	live_outages_list_unclaimed(update);

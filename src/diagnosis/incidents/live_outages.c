@@ -16,6 +16,9 @@
 /* Each change of an outage is recorded, so one that grows by a share does so in steps. */
 #define PARTIAL_STEP_MS 10000
 
+/* So many requests do not stay away by chance. */
+#define MISSING_LEAST 10
+
 static const enum downtime_source sources[] = {
 	[SEEN_IN_CHECKS] = DOWNTIME_BY_CHECKS,
 	[SEEN_IN_REQUESTS] = DOWNTIME_BY_REQUESTS,
@@ -175,6 +178,35 @@ void live_outages_place_share(struct incident_update *update, struct service_cos
 			update, cost,
 			cost->down_to_ms >
 				live_outages_get(update, cost->service)->time.began.to_ms);
+}
+
+struct service_cost live_outages_take_missed(struct incident_update *update, const char *service,
+					     int64_t failed_ms)
+{
+	const struct lulls *lull = &request_meters_find_signs(update->history, service)->lulls;
+	if (!lull->is_unusual ||
+	    !incident_is_within(update, lull->resumed_ms, INCIDENT_SPREAD_MS) ||
+	    failed_ms < lull->from_ms - INCIDENT_CONFIRM_MS ||
+	    failed_ms > lull->resumed_ms + INCIDENT_CONFIRM_MS)
+		return (struct service_cost){ 0 };
+	const struct recent_requests *usual =
+		&request_meters_find(update->history, HAP_BACKEND, service)->series.successes;
+	struct live_outage *outage = live_outages_get(update, service);
+	if (recent_requests_expect(usual, lull->to_ms - lull->from_ms) < MISSING_LEAST ||
+	    outage->charged_ms > lull->from_ms || outage->time.ended.to_ms == DOWNTIME_OPEN)
+		return (struct service_cost){ 0 };
+	/* One that a poll has seen too briefly for an incident is recorded with its own start. */
+	if (outage->time.ended.to_ms <= lull->from_ms)
+		outage->time.began = (struct downtime_edge){ lull->from_ms, lull->from_ms };
+	const int64_t from_ms = MIN(outage->time.began.to_ms, lull->to_ms);
+	outage->time.ended = (struct downtime_edge){ lull->to_ms, lull->resumed_ms };
+	outage->time.source = DOWNTIME_BY_REQUESTS;
+	outage->was_down = true;
+	outage->charged_ms = lull->resumed_ms;
+	return (struct service_cost){ .service = service,
+				      .failing_ms = lull->resumed_ms - from_ms,
+				      .down_from_ms = from_ms,
+				      .down_to_ms = lull->resumed_ms };
 }
 
 void live_outages_list_unclaimed(const struct incident_update *update)

@@ -39,7 +39,8 @@ void recurrence_merge(struct live_incident *into, const struct live_incident *fr
 	into->served_ms = from->served_ms;
 }
 
-void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft)
+static void recurrence_split(struct incident_update *update, struct incident_draft *draft,
+			     size_t hit)
 {
 	struct live_incident *it = &draft->it;
 	/* A risk, or the record of an old failure, can stand for days before its first outage. */
@@ -47,7 +48,7 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	    !incident_is_within(update, it->seen_ms, INCIDENT_SPREAD_MS))
 		it->began_ms = update->now_ms;
 	if (it->served_ms < 0 || incident_is_within(update, it->served_ms, INCIDENT_REOPEN_MS) ||
-	    !recurrence_is_outage(it, draft->down.count + draft->failing.count))
+	    !recurrence_is_outage(it, hit))
 		return;
 	struct incident_draft *closed = &update->drafts[update->count++];
 	*closed = (struct incident_draft){ .it = live_incident_in_hindsight(it) };
@@ -64,4 +65,19 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	it->cost_count = it->fencing_count = it->outage_count = it->relapses = 0;
 	it->actor = it->command = NULL;
 	it->outage_ms = it->served_ms = -1;
+}
+
+void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft)
+{
+	recurrence_split(update, draft, draft->down.count + draft->failing.count);
+}
+
+void recurrence_note_missed(struct incident_update *update, struct incident_draft *draft)
+{
+	recurrence_split(update, draft, 1);
+	/* Otherwise it is failing already, for the same reason. */
+	if (draft->it.phase == LIVE_FAILING)
+		return;
+	draft->it.outage_count++;
+	draft->it.outage_ms = draft->it.served_ms = update->now_ms;
 }

@@ -125,6 +125,11 @@ void live_outages_charge(struct incident_update *update, struct service_cost *co
 /* live_outages.c: adds the downtime that a share of failures has run up to the cost's outages. */
 void live_outages_place_share(struct incident_update *update, struct service_cost *cost);
 
+/* live_outages.c: the cost of an outage that has passed between two statuses: a service got no
+ * request around `failed_ms`, and gets them again. It is returned once; else its service is NULL. */
+struct service_cost live_outages_take_missed(struct incident_update *update, const char *service,
+					     int64_t failed_ms);
+
 /* live_outages.c: sets `after->unclaimed`, once all incidents have been charged. */
 void live_outages_list_unclaimed(const struct incident_update *update);
 
@@ -141,6 +146,9 @@ void recurrence_merge(struct live_incident *into, const struct live_incident *fr
 
 /* recurrence.c: if an incident's last outage is too long ago to flap, moves that to a new draft. */
 void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft);
+
+/* recurrence.c: the same before an outage is added that was over when holter learned of it. */
+void recurrence_note_missed(struct incident_update *update, struct incident_draft *draft);
 
 /* acknowledgment.c: extends acknowledgments to an incident's other problems, and sets `is_acked`. */
 void acknowledgment_follow(const struct incident_update *update, struct incident_draft *draft);
