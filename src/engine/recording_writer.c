@@ -13,6 +13,7 @@
 #include "base/clock_watch.h"
 #include "base/files/decode.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "collectors/source.h"
 #include "config.h"
@@ -167,7 +168,10 @@ static void recording_writer_save_status(struct recorder *recorder, enum recordi
 {
 	const struct fetch_status *status = &source->status;
 	const struct record_time now = recording_writer_now();
-	const bool is_silent_haproxy = form == RECORDING_HAPROXY && snapshot_is_silent(source);
+	const bool is_silent_haproxy =
+		form == RECORDING_HAPROXY &&
+		(snapshot_is_silent(source) ||
+		 (status->state == FETCH_STALE && !same_text(source->kind, "file")));
 	/* Readers take a stale or late HAProxy for a hung one, and only the first reason is kept. */
 	if (is_silent_haproxy && status->is_delay_ours) {
 		if (status->state == FETCH_FAILED)

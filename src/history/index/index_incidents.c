@@ -101,6 +101,7 @@ static void index_incidents_code(struct codec *c, struct incident_log_entry *e, 
 	e->peak = (enum severity)codec_number(c, e->peak, 0, SEVERITY_COUNT - 1);
 	e->is_withdrawn = codec_flag(c, e->is_withdrawn);
 	e->is_standing = codec_flag(c, e->is_standing);
+	e->is_planned = codec_flag(c, e->is_planned);
 	e->sees_outages = codec_flag(c, e->sees_outages);
 	e->seen_ms = codec_number(c, e->seen_ms, 0, CLOCK_END_MS);
 	e->from_ms = codec_number(c, e->from_ms, 0, CLOCK_END_MS);

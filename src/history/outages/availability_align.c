@@ -16,6 +16,8 @@
 #define LATE_MS 15000
 /* A host reports a change within this time. */
 #define REPORT_MS 1000
+/* A service that is up for longer has recovered. */
+#define WORKED_MS 60000
 /* A stop takes at most this long. A resource that went down earlier was not needed then. */
 #define STOP_MS ((int64_t)10 * 60 * 1000)
 /* Pacemaker looks at a systemd unit 2s after it has started it, and most units serve within the first half second. */
@@ -203,6 +205,18 @@ static void availability_align_add_missed(const struct availability *availabilit
 	vec_done(&missed);
 }
 
+/* Whether a service has long been seen to work during a resource's outage. A fencing can erase the
+ * start that ended that. */
+static bool availability_align_has_outlived(const struct availability *availability,
+					    const struct vec *earlier,
+					    const struct availability_outage *down,
+					    const struct availability_outage *outage)
+{
+	const struct availability_outage *last = availability_last(earlier);
+	return availability->recorded && last != NULL && down->from_ms < last->to_ms &&
+	       outage->from_ms - last->to_ms > WORKED_MS;
+}
+
 void availability_align(const struct availability *availability,
 			struct availability_entity *service)
 {
@@ -215,7 +229,8 @@ void availability_align(const struct availability *availability,
 		if (service->needs.count > 0 && behind.first == NULL &&
 		    availability_align_is_only_missing(outage))
 			continue;
-		if (behind.first != NULL)
+		if (behind.first != NULL &&
+		    !availability_align_has_outlived(availability, &aligned, behind.first, outage))
 			availability_align_outage(availability, &behind, outage);
 		availability_align_add(&aligned, *outage);
 	}

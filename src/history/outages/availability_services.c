@@ -146,6 +146,11 @@ static void availability_services_backdate(struct availability *availability,
 	const struct sample_entity *sample = entry->sample;
 	const int64_t at_ms = availability->looked_ms;
 	int64_t since_ms = sample->since_ms > availability->hung_ms ? sample->since_ms : at_ms;
+	/* No source covers the time until a poll has timed out. */
+	if (entry->state == AVAILABILITY_UNKNOWN)
+		since_ms = entity->state == AVAILABILITY_UP && at_ms - sample->since_ms < LATE_MS
+				   ? MAX(sample->since_ms, entity->since_ms)
+				   : at_ms;
 	if (sample->lasted_ms > 0)
 		since_ms = at_ms - sample->lasted_ms;
 	if (availability_services_may_be_up(entity) && entry->state > AVAILABILITY_UP) {

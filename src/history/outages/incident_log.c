@@ -42,6 +42,9 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 					    .fencing_count = past.fencing_count,
 					    .began_ms = CLOCK_UNKNOWN };
 	const struct statement *statement = &past.cause.statement;
+	const bool is_planned =
+		past.location.is_standing && past.fencing_count == 0 &&
+		(past.cause.id == PROBLEM_NODE_STANDBY || headline_is_clean_stop(incident));
 	const size_t touched_count = incident->touched.count + incident->fencing_count;
 	const char **touched = arena_array(arena, touched_count, sizeof(*touched));
 	for (size_t i = 0; i < incident->touched.count; i++)
@@ -69,7 +72,10 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.difference_count = past.cause.difference_count,
 		.depth = past.location.depth,
 		.peak = incident->peak,
-		.is_standing = incident->location.is_standing,
+		/* Planned work is an incident while it hits a service. */
+		.is_standing = incident->location.is_standing &&
+			       !(is_planned && live_incident_count_hit(incident) > 0),
+		.is_planned = is_planned,
 		.is_withdrawn = live_incident_is_withdrawn(incident),
 		.seen_ms = incident->seen_ms,
 		.from_ms = incident->began_ms < 0 ? incident->seen_ms : incident->began_ms,
@@ -176,6 +182,7 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	struct incident_log_outage *outage = incident_log_outage_at(incident_log, index);
 	outage->id = entry->id;
 	outage->seen_ms = at_ms;
+	outage->was_down |= cost->was_down && cost->spared_ms == 0;
 	outage->to_ms = cost->down_to_ms;
 	outage->is_open = cost->down_to_ms >= CLOCK_END_MS;
 	if (outage->is_open)
@@ -186,6 +193,7 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	while (outage->is_certain != is_certain || !same_text(outage->what, entry->what)) {
 		outage->is_certain = is_certain;
 		outage->what = entry->what;
+		outage->is_planned = entry->is_planned;
 		if (outage->earlier == MAP_NONE)
 			return;
 		outage = incident_log_outage_at(incident_log, outage->earlier);

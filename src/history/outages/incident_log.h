@@ -31,6 +31,7 @@ struct incident_log_entry {
 	bool is_withdrawn;
 	bool is_standing;
 	bool sees_outages; /* as its diagnosis did; the caller of incident_log_describe() sets it */
+	bool is_planned; /* an operator took its node out of service, and nothing was fenced */
 	bool is_cut; /* `to_ms` is only where the recording of it ends */
 	int64_t seen_ms;
 	int64_t from_ms;
@@ -47,6 +48,8 @@ struct incident_log_outage {
 	int64_t to_ms; /* CLOCK_END_MS: it lasts until the recording ends */
 	int64_t seen_ms; /* the last diagnosis that had it */
 	bool is_open; /* its end was not recorded */
+	bool is_planned; /* as its incident */
+	bool was_down; /* else it stands for a share of failed requests */
 	bool is_certain; /* else it was only inferred, or no incident had it */
 	size_t earlier; /* the service's outage before it, or MAP_NONE */
 };

@@ -43,6 +43,7 @@ enum sample_flag {
 	SAMPLE_OUTDATED = 1 << 21, /* a backend is only in the last tables of failed HAProxys */
 	SAMPLE_UNREACHED =
 		1 << 22, /* its clients do not get as far as the counters of its backend */
+	SAMPLE_TCP = 1 << 23, /* HAProxy sees its sessions, and not the requests in them */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))

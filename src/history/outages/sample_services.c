@@ -424,7 +424,7 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	/* The recorder may have known this service by another name, or not at all: one that has read no
 	 * HAProxy since its start lacks the backends that its predecessor has recorded. */
 	if (s->has_unmatched || (s->is_blind && hop->at != PATH_NONE))
-		unlisted.state = hop->state;
+		unlisted.state = hop->probable && s->is_blind ? HOP_UNKNOWN : hop->state;
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
@@ -438,6 +438,14 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	s->service->cause = s->service->root_cause;
 }
 
+static bool sample_services_is_tcp(const struct cluster *cluster, const struct hop *service)
+{
+	if (service->at == PATH_NONE)
+		return false;
+	const size_t row = cluster->services[service->at].backend_row;
+	return same_text(cluster->proxies[row].row->texts[HAP_MODE], "tcp");
+}
+
 static void sample_services_judge(struct sampler *s, uint32_t service)
 {
 	const struct hop *hop = path_hop(s->path, service);
@@ -449,6 +457,7 @@ static void sample_services_judge(struct sampler *s, uint32_t service)
 	else
 		sample_services_describe(s, service, hop->state);
 	sample_services_mark(s, SAMPLE_DIRECT, hop->at == PATH_NONE);
+	sample_services_mark(s, SAMPLE_TCP, sample_services_is_tcp(s->path->cluster, hop));
 	if (hop->at == PATH_NONE && s->needs.count == 0)
 		sample_services_list_needs(s, service);
 	sample_services_list_only_vip(s, service);
@@ -511,6 +520,8 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 			continue;
 		s.service = vec_push(&sample->entities, sizeof(*s.service));
 		sample_services_judge(&s, *service);
+		if (s.service->state == AVAILABILITY_UNKNOWN)
+			s.service->since_ms = sample->summary.hung_ms;
 	}
 	for (size_t i = 0; i < cluster->service_count; i++) {
 		const struct cluster_service *service = &cluster->services[i];

@@ -17,12 +17,16 @@
 /* Two sources can date the same change this far apart: a poll, and the clocks of two hosts. */
 #define SLACK_MS 3000
 
+/* Resources that are down for longer were not just moving off a node. */
+#define MOVE_MS 30000
+
 /* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
  * such as whether an operator asked for it. Without one, the result has no cause. */
 static struct availability_outage watched_outages_describe(const struct vec *estimates,
 							   const struct availability_unknown *time)
 {
 	struct availability_outage found = { .is_unlogged = true };
+	struct availability_outage *best = &found;
 	int64_t most_ms = INT64_MIN;
 	AVAILABILITY_FOREACH_DURING (estimate, estimates, time->from_ms - SLACK_MS,
 				     time->to_ms + SLACK_MS) {
@@ -30,9 +34,14 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 			MIN(estimate->to_ms, time->to_ms) - MAX(estimate->from_ms, time->from_ms);
 		if (shared_ms > most_ms) {
 			most_ms = shared_ms;
-			found = *estimate;
+			best = estimate;
 		}
 	}
+	/* Incidents that overlap divide an outage, and so the time in which HAProxy counted it. */
+	const int64_t reached_ms = MIN(best->reached_ms, time->to_ms - time->from_ms);
+	best->reached_ms -= reached_ms;
+	found = *best;
+	found.reached_ms = reached_ms;
 	found.from_ms = time->from_ms;
 	found.to_ms = time->to_ms;
 	found.from_within_ms = -1;
@@ -68,6 +77,7 @@ static void watched_outages_append(struct walk *w, struct availability_outage ou
 	} else if (continues) {
 		exact_ms += last->to_ms - last->from_ms;
 		last->incident = outage.incident;
+		last->reached_ms += outage.reached_ms;
 		outage = *last;
 		w->outages.count--;
 	}
@@ -117,10 +127,15 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 		if (!watched_outages_is_confirmed(recorded, &outage))
 			continue;
 		outage.incident = recorded->id;
+		/* A state would show an outage that HAProxy has seen. */
+		outage.is_unreached |= recorded->was_down &&
+				       availability_find_during(&w->service->outages, part->from_ms,
+								part->to_ms - 1) == NULL;
 		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
 		if (!outage.planned)
 			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);
 		text_trim_partial(outage.cause);
+		outage.planned |= recorded->is_planned && whole.to_ms - whole.from_ms < MOVE_MS;
 		watched_outages_append(w, outage, is_apart);
 		w->id = recorded->id;
 		w->to_ms = part->to_ms;
