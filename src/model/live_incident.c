@@ -229,6 +229,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 		incident->fencings[i].node = arena_strdup(arena, incident->fencings[i].node);
 	incident->actor = arena_strdup(arena, incident->actor);
 	incident->command = arena_strdup(arena, incident->command);
+	incident->uncounted = live_incident_copy_names(incident->uncounted, arena);
 	incident->stages = arena_copy(arena, incident->stages, incident->stage_count,
 				      sizeof(struct live_stage));
 	for (size_t i = 0; i < incident->stage_count; i++) {

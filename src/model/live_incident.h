@@ -223,6 +223,7 @@ struct live_incident {
 	size_t fencing_count;
 	const char *actor; /* whose action was running when it began, or NULL */
 	const char *command; /* of that action: "move web node2" */
+	struct names uncounted; /* TCP services whose clients it may have failed unseen */
 
 	bool is_from_start; /* holter's first look found it */
 	int64_t began_ms; /* -1: before holter looked */

@@ -16,7 +16,7 @@ import unittest
 import cli_case
 from cli_case import DEADLINE, wait_until
 from test_haproxy import HAPROXY as HAPROXY_PROGRAM
-from test_service_outages import HAPROXY, NUMBERS, Recorded, edited, haproxy
+from test_service_outages import HAPROXY, NUMBERS, Recorded, edited, haproxy, redis
 
 SERIES = "host n1\nseries 1\n"
 
@@ -89,6 +89,10 @@ class Unreached(Case):
         self.assertRegex(text, r"It served about 81% of its requests\. .* Requests that could not reach HAProxy are estimated from the average rate\. Services")
         self.assertIn("web 90.000% about 81% - - 30s missed about 120 requests over", text)
         self.assertRegex(cli_case.run("report", self.recording, "--format=csv").stdout, r",81\.000,2700,270,300\n")
+
+    def test_the_share_names_the_tcp_services(self):
+        self.record(redis(0, ("UP", "L7OK")), numbers(300, "requests 300000\ndb 3000 30"), about=SERIES)
+        self.assertIn("that reached HAProxy, not counting errors in sessions of db.", " ".join(cli_case.run("report", self.recording).stdout.split()))
 
     def test_what_haproxy_has_refused_itself_is_not_counted_twice(self):
         self.record(haproxy(0), haproxy(100, "DOWN"), haproxy(130, "DOWN", frontend="STOP"), haproxy(160), numbers(300, "requests 300000\nweb 2700 300"),

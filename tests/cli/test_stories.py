@@ -141,6 +141,7 @@ RARE = {
     "the only service is called unhealthy while its requests fail": "--mixed 98057897",
     "every HAProxy dies before the first poll by a new route": "--mixed --variant=plain 10402564",
     "handshakes fail while a quiet service is recovering": "--mixed 153000256",
+    "a server dies and returns while a quiet service is recovering": "--mixed 153002674",
     "handshakes begin to fail as a backend returns": "--mixed --variant=plain 10402982",
 }
 

@@ -32,6 +32,7 @@ struct traffic {
 	bool is_late; /* that HAProxy has not responded to this poll yet */
 	bool is_standby_late; /* the second one has not */
 	bool is_renamed; /* the backend */
+	bool is_idle; /* no request comes */
 	bool has_lost_haproxy; /* the second one */
 };
 
@@ -129,7 +130,8 @@ static enum severity poll_once(const struct traffic *traffic)
 	static const char *const names[SERVERS] = { "a", "b", "c" };
 	if (watch.polls++ > 0)
 		built_done(&watch.built);
-	serve(traffic);
+	if (!traffic->is_idle)
+		serve(traffic);
 	const char *backend = traffic->is_renamed ? "new" : "api";
 	struct builder *b = builder_new();
 	for (size_t n = 0; n < 2; n++) {
@@ -285,6 +287,52 @@ static void fewer_failures_count_by_their_share_while_they_are_critical(void **s
 		assert_true(llabs(live_incident_downtime_ms(cost) - rows[i].downtime_s * 1000) <=
 			    rows[i].downtime_s * 50);
 		assert_int_equal(cost->unplaced_ms, 0);
+		end();
+	}
+}
+
+static void a_count_of_failures_names_the_tcp_service_that_it_cannot_see_into(void **state)
+{
+	for (int is_tcp = 0; is_tcp <= 1; is_tcp++) {
+		begin_in_mode(20, 1, is_tcp);
+		PLAY(20, ALL(100), .refuses = true);
+		PLAY(80, ALL(0));
+		const struct live_incidents *all = watch.built.problems->incidents;
+		const char *summary = headline_summary(all->items, all->arena);
+		assert_non_null(strstr(summary, " requests failed"));
+		assert_int_equal(strstr(summary, ", not counting errors in sessions of api") !=
+					 NULL,
+				 is_tcp);
+		end();
+	}
+}
+
+static void a_pause_before_failed_requests_is_no_downtime(void **state)
+{
+	begin(20, 1);
+	PLAY(10, .is_idle = true);
+	PLAY(20, ALL(100));
+	PLAY(80, ALL(0));
+	const struct live_incidents *all = watch.built.problems->incidents;
+	assert_int_equal(all->count, 1);
+	assert_in_range(all->items->costs->failing_ms, 20 * POLL_MS - 3000, 20 * POLL_MS + 3000);
+	end();
+}
+
+static void a_lull_is_unusual_unless_the_clients_often_pause(void **state)
+{
+	for (int pauses = 0; pauses <= 3; pauses++) {
+		begin(20, 1);
+		for (int i = 0; i < pauses; i++) {
+			PLAY(10, .is_idle = true);
+			PLAY(3, ALL(0));
+		}
+		const struct lulls *lulls = &request_meters_find_signs(watch.history, "api")->lulls;
+		assert_int_equal(lulls_usual_ms(lulls) > 9 * POLL_MS, pauses > 1);
+		PLAY(6, .is_idle = true);
+		PLAY(1, ALL(0));
+		assert_int_equal(lulls->to_ms - lulls->from_ms, 6 * POLL_MS);
+		assert_int_equal(lulls->is_unusual, pauses <= 1);
 		end();
 	}
 }
@@ -625,6 +673,9 @@ int main(void)
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(downtime_is_the_time_in_which_most_requests_failed),
 		cmocka_unit_test(fewer_failures_count_by_their_share_while_they_are_critical),
+		cmocka_unit_test(a_count_of_failures_names_the_tcp_service_that_it_cannot_see_into),
+		cmocka_unit_test(a_pause_before_failed_requests_is_no_downtime),
+		cmocka_unit_test(a_lull_is_unusual_unless_the_clients_often_pause),
 		cmocka_unit_test(a_removed_backend_is_held_only_if_an_haproxy_may_still_have_it),
 		cmocka_unit_test(only_a_success_leads_to_recovering),
 		cmocka_unit_test(a_hang_ends_a_recovery),

@@ -12,8 +12,12 @@
 #include "base/same.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/graph.h"
+#include "diagnosis/wording/tcp_services.h"
 #include "model/cluster.h"
 #include "model/network/action_note_list.h"
+
+/* Only so many incidents, the worst first, get a list of services, to keep the cost linear. */
+#define LISTED_MAX 64
 
 static bool incident_facts_has_fencing(const struct live_incident *it, struct live_fencing fencing)
 {
@@ -59,20 +63,51 @@ static void incident_facts_add_fencing(const struct incident_update *update,
 	it->fencings[it->fencing_count++] = fencing;
 }
 
-/* Whether an incident began while an action was changing its resource, its node or its service. */
+/* Whether an incident began while an action was changing its resource, its node or a service. */
 static bool incident_facts_began_in(const struct live_incident *it, const struct action_note *note)
 {
 	const struct entity *at = &it->location.at;
-	return MAX(it->seen_ms, it->began_ms) >= note->id &&
-	       it->began_ms <= note->id + action_note_span_ms(note) + INCIDENT_CONFIRM_MS &&
-	       (action_note_has(note->effects, "", at->name) || same_text(note->node, at->node) ||
-		(it->cost_count > 0 && action_note_has(note->services, "", it->costs[0].service)));
+	if (MAX(it->seen_ms, it->began_ms) < note->id ||
+	    it->began_ms > note->id + action_note_span_ms(note) + INCIDENT_CONFIRM_MS)
+		return false;
+	for (size_t i = 0; i < it->cost_count; i++) {
+		if (action_note_has(note->services, "", it->costs[i].service))
+			return true;
+	}
+	return action_note_has(note->effects, "", at->name) || same_text(note->node, at->node);
+}
+
+/* A fault of one backend concerns no other, but a deeper one can break sessions of any service. */
+static void incident_facts_list_uncounted(const struct incident_update *update,
+					  struct live_incident *it)
+{
+	const struct names all =
+		tcp_services_find(update->problems->path->cluster, HAP_STOT, update->scratch);
+	const bool is_deep = live_incident_in_hindsight(it).location.depth >= DEPTH_FRONT;
+	const char **items = arena_array(update->scratch, all.count, sizeof(*items));
+	struct map hit = { 0 };
+	size_t count = 0;
+	for (size_t i = 0; i < it->cost_count; i++)
+		map_add(&hit, it->costs[i].service, i);
+	for (size_t i = 0; i < all.count; i++) {
+		if (is_deep || map_get(&hit, all.items[i]) != MAP_NONE)
+			items[count++] = all.items[i];
+	}
+	map_done(&hit);
+	/* A new HAProxy has had no session yet. */
+	if (count > it->uncounted.count)
+		it->uncounted = (struct names){ items, count };
 }
 
 void incident_facts_follow(struct incident_update *update)
 {
 	const struct cluster *cluster = update->problems->path->cluster;
 	const struct pacemaker *status = cluster->pacemaker;
+	for (size_t i = 0; i < MIN(update->count, LISTED_MAX); i++) {
+		struct live_incident *it = &update->drafts[i].it;
+		if (it->phase > LIVE_STANDING && it->cost_count > 0)
+			incident_facts_list_uncounted(update, it);
+	}
 	if (status == NULL || update->count == 0)
 		return;
 	for (size_t i = 0; i < status->fencing_count; i++)

@@ -8,5 +8,5 @@
 struct incident_update;
 
 /* Gives each fencing in the history to one incident, and notes the action during which an incident
- * began. Call it once the causes are chosen. */
+ * began, and the services that its count of requests leaves out. Call it once the causes are chosen. */
 void incident_facts_follow(struct incident_update *update);

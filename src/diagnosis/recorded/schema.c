@@ -313,6 +313,7 @@ static const struct schema_line incident_lines[] = {
 	  .is_essential = true },
 	FACT("actor", NAME(it.actor)),
 	FACT("command", NAME(it.command)),
+	{ SCHEMA_NAMES("uncounted", it.uncounted) },
 	{ SCHEMA_LIST("touched", it.touched.items, it.touched.count, ENTITY_FIELDS) },
 	{ SCHEMA_LIST("stage", it.stages, it.stage_count, WORD(code, codes), NAME(subject),
 		      WORD(severity, severities), COUNT(harm), WORD(location.depth, depths),

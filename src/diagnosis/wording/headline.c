@@ -17,6 +17,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/incident_chain.h"
 #include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/tcp_services.h"
 
 static bool headline_is_resource_failure(enum problem_code code)
 {
@@ -155,6 +156,8 @@ struct statement headline_while_held(struct statement statement)
 		statement.verb = VERB_WAS;
 	if (statement.verb == VERB_IS_NOT)
 		statement.verb = VERB_WAS_NOT;
+	if (statement.verb == VERB_HAS)
+		statement.verb = VERB_HAD;
 	return statement;
 }
 
@@ -457,6 +460,8 @@ static const char *headline_with_costs(const struct live_incident *incident,
 	if (toll.count > 0 && incident->outage_count > 1)
 		bytes_printf(&out, " in total, over %u outages", incident->outage_count);
 	headline_add_requests(&out, incident, toll.failed_requests);
+	if (toll.failed_requests > 0)
+		bytes_append_string(&out, tcp_services_caveat(incident->uncounted, arena));
 	return arena_take(arena, &out);
 }
 

@@ -15,6 +15,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "diagnosis/wording/tcp_services.h"
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
 #include "model/statement.h"
@@ -155,8 +156,12 @@ static bool uptime_phrase_add_served(struct bytes *text, const struct services *
 {
 	const struct availability_entity *worst = NULL;
 	bool is_estimated = false;
+	const char **tcp = arena_array(arena, services->known, sizeof(*tcp));
+	struct names uncounted = { tcp, 0 };
 	for (size_t i = 0; i < services->known; i++) {
 		const struct availability_entity *service = services->items[i];
+		if (service->requests > 0 && (service->flags & SAMPLE_TCP) != 0)
+			tcp[uncounted.count++] = service->name;
 		is_estimated |= uptime_estimate_unreached(service) > 0;
 		if (service->requests > 0 &&
 		    (worst == NULL || uptime_served_ppm(service) < uptime_served_ppm(worst)))
@@ -166,13 +171,14 @@ static bool uptime_phrase_add_served(struct bytes *text, const struct services *
 		return false;
 	const char *share = uptime_phrase_served(worst, arena);
 	if (services->known == 1)
-		bytes_printf(text, " It served %s of %s.", share,
+		bytes_printf(text, " It served %s of %s", share,
 			     is_estimated ? "its requests" : "the requests that reached HAProxy");
 	else if (uptime_served_ppm(worst) == UPTIME_ALL_PPM)
-		bytes_append_string(text, " All requests that reached HAProxy were served.");
+		bytes_append_string(text, " All requests that reached HAProxy were served");
 	else
-		bytes_printf(text, " The lowest share of requests served was %s, by %s.", share,
+		bytes_printf(text, " The lowest share of requests served was %s, by %s", share,
 			     worst->name);
+	bytes_printf(text, "%s.", tcp_services_caveat(uncounted, arena));
 	return is_estimated;
 }
 
