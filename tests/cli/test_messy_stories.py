@@ -9,6 +9,14 @@ from test_stories import play
 # The plot, and a seed with which every invariant holds.
 WHOLE = {"crash": 1, "broken": 1, "failed-stop": 1, "move": 1, "bad-move": 1, "stuck-move": 1, "standby": 1, "stuck-standby": 1, "away": 1}
 
+# The checks against what the site and its clients saw.
+TRUTH = "shortened|lengthened|miscounted|split|hidden|fencing|stop|action|invented|green|unknown|crash"
+
+ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the time out of sight": 1015,
+             "checks lag behind a repair, beside a lost node": 1010, "a node is lost again": 3036,
+             "a resource restarts on a node that has recovered": 1078,
+             "a later outage does not reach back to an unseen fencing": 500141}
+
 
 class MessyStories(Case):
     def test_every_output_tells_the_same_true_story(self):
@@ -32,6 +40,34 @@ class MessyStories(Case):
         shown = play("--messy=overlap", "--show", "1")
         self.assertRegex(shown, r"\ds Events: \w+ had failed .* it was down for ")
         self.assertNotRegex(shown, r"(?m)^(shortened|fencing|crash):")
+
+    def check(self, *words):
+        shown = play(*words[:-1], "--show", words[-1])
+        self.assertNotRegex(shown, rf"(?m)^({TRUTH}):")
+        return shown
+
+    def test_a_vip_that_restarts_between_two_polls_was_down(self):
+        shown = self.check("--messy=crash", "2002")
+        for output in ("card", "new Events", "report"):
+            with self.subTest(output):
+                self.assertRegex(shown, rf"\ds {output}: ip-192.0.2.2 failed on \S+; api was down for \ds")
+        self.assertNotIn("[web ", shown)
+
+    def test_a_fenced_node_takes_its_other_vip_along(self):
+        self.assertRegex(self.check("--messy", "3085"), r"\ds card: node1 was fenced; 2 services were down")
+
+    def test_a_standby_that_hits_a_service_is_an_incident(self):
+        self.assertRegex(self.check("--messy=standby", "2007"), r"\ds incident: node1 was in standby.* \[web ")
+
+    def test_lost_access_is_no_outage_and_no_uptime(self):
+        for seed in ("1016", "1056"):
+            with self.subTest(seed):
+                self.assertNotIn("HAProxy was not responding", self.check("--messy", seed))
+
+    def test_one_fault_stays_one_incident(self):
+        for kind, seed in ONE_FAULT.items():
+            with self.subTest(kind):
+                self.check("--messy", str(seed))
 
 
 if __name__ == "__main__":
