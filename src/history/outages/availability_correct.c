@@ -221,6 +221,21 @@ static bool availability_was_across(const struct availability_entity *entity,
 	return false;
 }
 
+/* Whether a recorder saw an entity work after an outage without an end had begun. A cleanup has
+ * erased the start that ended it, or that start came between two polls. */
+static bool availability_was_back(const struct availability *states,
+				  const struct availability_entity *entity,
+				  const struct availability_outage *logged)
+{
+	struct availability_outage after = { .from_ms = logged->from_ms - SLACK_MS,
+					     .to_ms = logged->from_ms + STARTED_MS };
+	if (logged->from_ms < states->begun_ms)
+		after.from_ms = after.to_ms = states->begun_ms;
+	return entity->up_ms > 0 && entity->seen_to_ms >= after.to_ms &&
+	       availability_find_during(&entity->outages, after.from_ms, after.to_ms) == NULL &&
+	       availability_unseen_ms(states, entity, &after) == 0;
+}
+
 /* Whether something was up all the time: an event is about one HAProxy or instance, and the states are of all of them. `entity`: in the
  * states, or NULL. */
 static bool availability_was_served(const struct availability *states,
@@ -231,11 +246,7 @@ static bool availability_was_served(const struct availability *states,
 		return partial;
 	if (logged->sign_ms != 0 && availability_was_across(entity, logged))
 		return true;
-	/* A cleanup has erased the start that ended it: the entity was up when the recording
-	 * began. */
-	const struct availability_outage *first = entity->outages.items;
-	if (states->recorded && logged->open && logged->from_ms < states->begun_ms &&
-	    entity->up_ms > 0 && (entity->outages.count == 0 || first->from_ms > states->begun_ms))
+	if (states->recorded && logged->open && availability_was_back(states, entity, logged))
 		return true;
 	if (availability_find_during(&entity->outages, logged->from_ms - SLACK_MS,
 				     availability_reach_ms(logged, SLACK_MS)) != NULL)
