@@ -108,9 +108,13 @@ static bool event_summaries_put(struct events *events, const char *id, struct ev
 	return has_moved;
 }
 
-/* A clean stop is planned work once its resources have moved, whatever alarm that raised. */
+/* A clean stop is planned work once its resources have moved, whatever alarm that raised. So is a
+ * standby that has hit nothing, for which `incident` has no page to link to. */
 static enum severity event_summaries_severity(const struct live_incident *incident)
 {
+	if (live_incident_in_hindsight(incident).cause.id == PROBLEM_NODE_STANDBY &&
+	    incident->cost_count == 0 && incident->peak < SEVERITY_CRITICAL)
+		return SEVERITY_INFO;
 	bool is_planned = headline_is_clean_stop(incident) && incident->phase < LIVE_FAILING;
 	for (size_t i = 0; i < incident->cost_count; i++)
 		is_planned = is_planned && incident->costs[i].failing_ms < MOVE_MS;
