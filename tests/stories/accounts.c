@@ -285,7 +285,17 @@ static void accounts_draw_overview(struct accounts *all, const struct world *wor
 	struct bytes dump = { 0 };
 	surface_dump(screen_draw(screen, world), &dump);
 	*strstr(dump.data, " roles\n") = '\0';
-	snprintf(all->overview, sizeof(all->overview), "%s", dump.data);
+	/* A figure can wrap, so the lines of the left column are joined. */
+	size_t len = 0;
+	for (const char *c = dump.data; *c != '\0' && len + 1 < sizeof(all->overview); c++) {
+		if (text_has_prefix(c, " │"))
+			c += strcspn(c, "\n") - 1;
+		else if (*c > ' ' && *c <= '~')
+			all->overview[len++] = *c;
+		else if (len > 0 && all->overview[len - 1] != ' ')
+			all->overview[len++] = ' ';
+	}
+	all->overview[len] = '\0';
 	bytes_done(&dump);
 	screen_free(screen);
 }
