@@ -311,6 +311,7 @@ static const struct schema_line incident_lines[] = {
 	  .is_essential = true },
 	{ SCHEMA_LIST("fenced", it.fencings, it.fencing_count, NAME(node), TIME(at_ms)),
 	  .is_essential = true },
+	FACT("final-requests", RANGE(final_requests, 0, INT64_MAX, 0)),
 	FACT("actor", NAME(it.actor)),
 	FACT("command", NAME(it.command)),
 	{ SCHEMA_NAMES("uncounted", it.uncounted) },

@@ -36,6 +36,7 @@ struct stored_incident {
 	size_t main_location_count;
 	struct service_cost *spared; /* the costs again: a released line cannot get another field */
 	size_t spared_count;
+	int64_t final_requests; /* of all costs once it is over, so that a late one is recorded at once */
 	struct stored_downtime *downtimes; /* one for each cost; earlier releases wrote none */
 	size_t downtime_count;
 };

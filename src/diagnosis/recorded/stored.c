@@ -45,6 +45,8 @@ static void stored_pack_downtimes(struct stored_incident *item, int64_t now_ms, 
 	item->downtimes = arena_array(arena, item->downtime_count, sizeof(*item->downtimes));
 	for (size_t i = 0; i < item->downtime_count; i++) {
 		const struct service_cost *cost = &item->it.costs[i];
+		if (item->it.phase == LIVE_OVER)
+			item->final_requests += cost->failed_requests;
 		const bool lasts = cost->is_failing && cost->down_to_ms >= now_ms;
 		item->downtimes[i] =
 			(struct stored_downtime){ cost->service, cost->down_from_ms,
