@@ -189,6 +189,9 @@ struct service_cost live_outages_take_missed(struct incident_update *update, con
 	    failed_ms < lull->from_ms - INCIDENT_CONFIRM_MS ||
 	    failed_ms > lull->resumed_ms + INCIDENT_CONFIRM_MS)
 		return (struct service_cost){ 0 };
+	/* If HAProxy was out of sight after the lull, nothing tells when that ended. */
+	if (lull->resumed_ms - lull->to_ms > update->hold_ms)
+		return (struct service_cost){ 0 };
 	const struct recent_requests *usual =
 		&request_meters_find(update->history, HAP_BACKEND, service)->series.successes;
 	struct live_outage *outage = live_outages_get(update, service);
