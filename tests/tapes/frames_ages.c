@@ -23,6 +23,10 @@
 /* Outages that are this far apart are no flapping. */
 #define APART_MS 70000
 
+/* A resource that has failed can have been down for a monitor's interval and a restart, which no
+ * frame need show. */
+#define RESTART_MS 8000
+
 #define SUMMARIES_MOST 3
 
 /* Reads "1m 20s". Returns -1 if there is no duration. */
@@ -189,6 +193,8 @@ static bool frames_ages_joins_outages(struct frames_ages *ages, const struct fra
 			MAX(frames_ages_find(line, " for "), frames_ages_find(line, " up to ")) >
 			ages->longest_ms + JITTER_MS;
 	}
+	if (strstr(page->text, " failed on ") != NULL)
+		ages->longest_ms = MAX(ages->longest_ms, RESTART_MS);
 	const bool is_calm = strstr(page->text, "\n● OK") != NULL;
 	const bool is_hit = is_certain || strstr(page->text, "\n✗ CRITICAL") != NULL ||
 			    strstr(page->text, " is failing") != NULL ||
