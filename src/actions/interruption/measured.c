@@ -381,11 +381,12 @@ static const char *measured_seconds(int64_t ms, struct arena *arena)
 	return arena_strdup(arena, CLOCK_DURATION(MAX((ms + 500) / 1000, 1) * 1000));
 }
 
-/* "1s to 8s" */
+/* "1s to 8s", or "1s" */
 static const char *measured_range(const struct span *span, struct arena *arena)
 {
-	return arena_printf(arena, "%s to %s", measured_seconds(span->least_ms, arena),
-			    measured_seconds(span->most_ms, arena));
+	const char *least = measured_seconds(span->least_ms, arena);
+	const char *most = measured_seconds(span->most_ms, arena);
+	return same_text(least, most) ? most : arena_printf(arena, "%s to %s", least, most);
 }
 
 /* Returns by how much an operation exceeded the usual maximum, or 0. */
