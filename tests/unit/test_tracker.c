@@ -509,6 +509,50 @@ static void a_card_keeps_the_downtime_while_a_failure_stands(void **state)
 							only()->costs[0].service));
 }
 
+static struct problem backend_down(const char *name)
+{
+	return make(PROBLEM_BACKEND_DOWN, (struct entity){ ENTITY_BACKEND, name, NULL, name });
+}
+
+static void a_second_outage_keeps_the_seconds_before_its_cause_was_found(void **state)
+{
+	const struct problem failed = on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL);
+	const struct problem record =
+		on_resource(PROBLEM_FAILED_ACTION_OLD, "db", SEVERITY_WARNING);
+	services_hit = 1;
+	SEE(4, failed);
+	const struct problem down = backend_down(arena_strdup(scene.arena, only()->down.items[0]));
+	services_hit = 0;
+	SEE(120, record);
+	services_hit = 1;
+	SEE(3, down, record);
+	SEE(5, failed, effect(down));
+	services_hit = 0;
+	SEE(20, record);
+	assert_int_equal(live_incident_last_ended(problems)->costs[0].failing_ms, 4000);
+	assert_int_equal(only()->costs[0].failing_ms, 8000);
+}
+
+static void blame_last_service(struct path *path, uint32_t service)
+{
+	path_hop(path, service)->via = *(uint32_t *)vec_last(&path->services, sizeof(uint32_t));
+	path_hop(path, service)->probable = true;
+}
+
+static void a_guess_takes_a_service_only_after_the_aftermath_of_its_own_fault(void **state)
+{
+	const struct problem other = backend_down("other");
+	SEE(30, other);
+	const char *id = only_id();
+	services_hit = 1;
+	SEE(10, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL), other);
+	after_break = blame_last_service;
+	SEE(3, other);
+	assert_int_equal(live_incident_find(problems, id)->cost_count, 0);
+	SEE(20, other);
+	assert_int_equal(live_incident_find(problems, id)->cost_count, 1);
+}
+
 static void equal_codes_at_one_location_do_not_take_turns(void **state)
 {
 	const struct problem stopped =
@@ -1228,6 +1272,8 @@ int main(void)
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
 		TEST(a_card_keeps_the_downtime_while_a_failure_stands),
 		TEST(the_last_servers_to_return_are_no_fault_of_their_node),
+		TEST(a_second_outage_keeps_the_seconds_before_its_cause_was_found),
+		TEST(a_guess_takes_a_service_only_after_the_aftermath_of_its_own_fault),
 		TEST(equal_codes_at_one_location_do_not_take_turns),
 		TEST(the_ban_that_ends_an_outage_is_not_its_cause),
 		TEST(a_daemon_owns_its_aftermath_on_each_node_where_it_failed),

@@ -444,7 +444,8 @@ void costs_count(struct incident_update *update)
 		all->are_all_served = all->are_all_served && !draft->does_harm &&
 				      !costs_is_ahead_of_pacemaker(draft);
 		if (draft->does_harm || draft->down.count + draft->failing.count > 0)
-			recurrence_close_earlier(update, draft);
+			recurrence_close_earlier(update, draft,
+						 draft->down.count + draft->failing.count);
 		costs_add_time(update, draft);
 		costs_add_missed(update, draft);
 		has_costs = has_costs || draft->it.cost_count > 0;

@@ -393,9 +393,10 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 	/* An earlier fault's outage would be told nowhere. It has no problem left, and ends by itself. */
 	if (!was_symptom && part->it.cost_count > 0)
 		return;
-	recurrence_close_earlier(update, part);
+	const size_t hit = live_incident_count_hit(&whole->it) + live_incident_count_hit(&part->it);
+	recurrence_close_earlier(update, part, hit);
 	if (was_symptom && part->it.outage_count > 0) {
-		recurrence_close_earlier(update, whole);
+		recurrence_close_earlier(update, whole, hit);
 		recurrence_merge(&whole->it, &part->it);
 	}
 	if (was_symptom && (whole->is_new || part->it.seen_ms < whole->it.seen_ms))

@@ -39,8 +39,8 @@ void recurrence_merge(struct live_incident *into, const struct live_incident *fr
 	into->served_ms = from->served_ms;
 }
 
-static void recurrence_split(struct incident_update *update, struct incident_draft *draft,
-			     size_t hit)
+void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft,
+			      size_t hit)
 {
 	struct live_incident *it = &draft->it;
 	/* A risk, or the record of an old failure, can stand for days before its first outage. */
@@ -67,14 +67,9 @@ static void recurrence_split(struct incident_update *update, struct incident_dra
 	it->outage_ms = it->served_ms = -1;
 }
 
-void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft)
-{
-	recurrence_split(update, draft, draft->down.count + draft->failing.count);
-}
-
 void recurrence_note_missed(struct incident_update *update, struct incident_draft *draft)
 {
-	recurrence_split(update, draft, 1);
+	recurrence_close_earlier(update, draft, 1);
 	/* Otherwise it is failing already, for the same reason. */
 	if (draft->it.phase == LIVE_FAILING)
 		return;

@@ -144,8 +144,10 @@ bool costs_are_served(const struct incident_update *update, const struct inciden
 void recurrence_follow(const struct incident_update *update, struct live_incident *it);
 void recurrence_merge(struct live_incident *into, const struct live_incident *from);
 
-/* recurrence.c: if an incident's last outage is too long ago to flap, moves that to a new draft. */
-void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft);
+/* recurrence.c: if an incident's last outage is too long ago to flap, moves that to a new draft.
+ * `hit` is the number of services that fail now. */
+void recurrence_close_earlier(struct incident_update *update, struct incident_draft *draft,
+			      size_t hit);
 
 /* recurrence.c: the same before an outage is added that was over when holter learned of it. */
 void recurrence_note_missed(struct incident_update *update, struct incident_draft *draft);
