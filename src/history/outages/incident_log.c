@@ -57,9 +57,10 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.code = past.cause.code,
 		.subject = past.cause.subject,
 		.what = headline_summary(&bare, arena),
-		/* That of a lost node is only the state of its fencing. */
-		.why = past.location.is_lost_node ? NULL
-						  : text_or(statement->why, statement->reason),
+		/* That of a lost node or a dead resource is only what Pacemaker had done so far. */
+		.why = past.location.is_lost_node || past.cause.id == PROBLEM_RESOURCE_DEAD
+			       ? NULL
+			       : text_or(statement->why, statement->reason),
 		.summary = incident->phase == LIVE_OVER ? headline_summary(incident, arena) : NULL,
 		.name = past.location.at.name,
 		.node = past.location.at.node,
