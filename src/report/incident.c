@@ -187,7 +187,8 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 		const struct outage *outage = &incident->outages[i];
 		/* Services come first. The resource of one would give its name a second figure. */
 		const struct outage *first = FIND_BY(incident->outages, i + 1, name, outage->name);
-		if (first != outage && first->is_recorded)
+		if ((first != outage && first->is_recorded) ||
+		    incident_text_is_repeat(incident, outage))
 			continue;
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
 		int64_t ms = outage->lost_ms;

@@ -164,6 +164,16 @@ static char *incident_text_mention_name(const struct mention *mention, char *out
 	return out;
 }
 
+bool incident_text_is_repeat(const struct incident *incident, const struct outage *outage)
+{
+	for (size_t i = 0; outage->is_alias && i < incident->outage_count; i++) {
+		if (incident->outages[i].kind == AVAILABILITY_SERVICE &&
+		    !incident->outages[i].is_alias)
+			return true;
+	}
+	return false;
+}
+
 /* If not all services can be named, those with the same downtime are one mention. */
 static struct vec incident_text_find_services(const struct incident *incident)
 {
@@ -174,7 +184,7 @@ static struct vec incident_text_find_services(const struct incident *incident)
 	       incident->outages[count].kind == AVAILABILITY_SERVICE)
 		count++;
 	for (const struct outage *o = incident->outages; o < incident->outages + count; o++) {
-		if (o->cost != NULL && o->cost->is_alias)
+		if (incident_text_is_repeat(incident, o))
 			continue;
 		if (count <= INCIDENT_NAMED_MAX || last == NULL ||
 		    o->lost_ms / 1000 != last->outage->lost_ms / 1000 ||

@@ -37,6 +37,7 @@ struct outage {
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_recorded; /* a service's, as in the availability report */
 	const struct service_cost *cost; /* of that service in the recorded incident, or NULL */
+	bool is_alias; /* a group or VIP that serves a backend */
 	bool is_address;
 	const char *colocated_with; /* of an address: see struct timeline_event */
 	size_t services; /* that may be behind the address, if it is colocated with HAProxy; 0: unknown */
@@ -156,6 +157,10 @@ char *incident_effects(const struct incidents *incidents, const struct incident 
 /* The unavailable entities, the longest outage first: "web down for 34s and mail down for 3s"; ""
  * if there are none. */
 char *incident_missed(const struct incident *incident, char *out, size_t size);
+
+/* Whether an outage is only that of the group or VIP behind a backend, and so no second service. If
+ * no health check has noticed it, it is all that is known. */
+bool incident_text_is_repeat(const struct incident *incident, const struct outage *outage);
 
 /* At most this many outages are named; one more item counts the others. */
 #define INCIDENT_NAMED_MAX 3

@@ -44,6 +44,7 @@ enum sample_flag {
 	SAMPLE_UNREACHED =
 		1 << 22, /* its clients do not get as far as the counters of its backend */
 	SAMPLE_TCP = 1 << 23, /* HAProxy sees its sessions, and not the requests in them */
+	SAMPLE_ALIAS = 1 << 24, /* a group or VIP that serves a backend */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))

@@ -514,12 +514,15 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		    (entity->flags & SAMPLE_CONTAINER) == 0)
 			map_add(&s.down, entity->name, 0);
 	}
+	struct map aliases = levels_find_aliases(s.path);
 	VEC_FOREACH (const uint32_t, service, &s.path->services) {
 		/* Saved states are too far apart. Their outages come from the resources' events. */
 		if (path_hop(s.path, *service)->at == PATH_NONE && !is_recorded)
 			continue;
 		s.service = vec_push(&sample->entities, sizeof(*s.service));
 		sample_services_judge(&s, *service);
+		sample_services_mark(&s, SAMPLE_ALIAS,
+				     map_get(&aliases, s.service->name) != MAP_NONE);
 		if (s.service->state == AVAILABILITY_UNKNOWN)
 			s.service->since_ms = sample->summary.hung_ms;
 	}
@@ -533,6 +536,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 				.flags = SAMPLE_UNUSED);
 	}
 	vec_done(&s.needs);
+	map_done(&aliases);
 	map_done(&s.down);
 	map_done(&s.diagnosed);
 	map_done(&s.unlinked);
