@@ -183,6 +183,22 @@ def messages(folder):
     return [json.loads(line) for line in pathlib.Path(f"{folder}/hook").read_text().splitlines() if line]
 
 
+def last_words(folder):
+    """The downtime in the hook's last message about each outage. Alerts that were open together share one. An incident that a failure's record
+    has kept open has the same id in its next outage."""
+    found, latest = [], {}
+    for message in messages(folder):
+        if message["what"] != "end" or not durations(message["text"]):
+            continue
+        index, ended = latest.get(message["incident"], (None, ""))
+        if message["since"] > ended:
+            index = len(found)
+            found.append(0)
+        found[index] = durations(message["text"])[0]
+        latest[message["incident"]] = index, message["time"]
+    return found
+
+
 def watch(shift, story, play):
     """Plays the story, and saves what was shown meanwhile. Returns when it began, and the clients' log."""
     lab = shift.lab
@@ -286,9 +302,8 @@ def compare(story, folder):
              "incident": [incident["summary"] or describe(incident) for incident in incidents],
              # It has planned work only in its figures.
              "report": [incident["text"] for incident in report["incidents"]] + [describe(each) for each in incidents if each["planned"]]}
-    ends = {message["incident"]: message["text"] for message in messages(folder) if message["what"] == "end" and durations(message["text"])}
     wrong = [f"clients lost {name} for {seconds:.1f}s" for name, seconds in lost.items() if (seconds > 0) != (name in story.down)]
-    figures = {"the hook": sum(durations(text)[0] for text in ends.values())}
+    figures = {"the hook": sum(last_words(folder))}
     for name, lines in lists.items():
         faults = [line for line in lines if not line.startswith(OPERATOR)]
         # In a history, work that went as planned has its downtime in the action's own line.
@@ -333,6 +348,8 @@ def compare(story, folder):
         wrong.append("@ shows no outage")
     timeline = re.findall(r"(?m)^- \d\d:\d\d:\d\d (?!node\d: ).*", read("post-mortems"))
     facts = {"was fenced": len(story.fenced), r"(stop of .* (failed|timed out)|failed to stop)": story.failed_stops}
+    if "service wiki-group" in read("post-mortems"):
+        wrong.append("a post-mortem counts wiki twice")
     # A later incident's page has the action too, as what came before it.
     if story.action and (count := sum(bool(re.search(story.action, line)) for line in set(timeline))) != 1:
         wrong.append(f"the post-mortems have the action {count} times")
