@@ -307,7 +307,7 @@ class Stories(SeedRanges):
     def test_no_end_gives_a_part_of_an_outage_for_the_whole(self):
         timeline = play("--show", "1300456")
         self.assertIn("end critical node-offline:node2: node2 was lost and fenced; 3 services were down for up to 15s; clients are still affected", timeline)
-        self.assertRegex(timeline, r"end critical node-unclean:node2: [^;]*; over after 4\ds \[web\]")
+        self.assertRegex(timeline, r"end critical node-unclean:node2: [^;]*; 3 services were down for .*; another fault caused part of the outage \[web\]")
 
     def test_a_start_that_fails_after_a_wait_is_told_but_a_fencing_that_works_is_not(self):
         self.assertRegex(play("--show", "245"), r"(?s)begin critical [^\n]*is starting.*worse critical [^\n]*cannot start")

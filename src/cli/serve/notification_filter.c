@@ -258,7 +258,7 @@ static bool notification_filter_has_outage_left(const struct look *look,
 	return false;
 }
 
-/* Sums up an alert's incident. Its costs are left out if the alert has missed a part of them. */
+/* Sums up an alert's incident. Its costs are left out if holter has missed a part of them. */
 static void notification_filter_sum_up(const struct look *look, struct alert *alert,
 				       const struct live_incident *incident)
 {
@@ -268,14 +268,16 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 		shown.ended_ms = alert->gone_ms;
 	if (alert->follows_another || alert->was_handed_over)
 		shown.began_ms = alert->message.since_ms;
-	if (alert->has_gaps)
+	if (alert->has_gaps) {
 		shown.began_ms = -1;
-	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
-	if (alert->has_gaps || alert->was_handed_over)
 		shown.cost_count = 0;
+	}
+	const bool has_outage_left = notification_filter_has_outage_left(look, incident);
 	if (has_outage_left)
 		shown.began_ms = shown.ended_ms = -1;
 	const char *text = headline_summary(&shown, arena);
+	if (alert->was_handed_over && shown.cost_count > 0)
+		text = arena_printf(arena, "%s; another fault caused part of the outage", text);
 	if (has_outage_left)
 		text = arena_printf(arena, "%s; clients are still affected", text);
 	else if (shown.phase != LIVE_OVER && shown.phase != LIVE_FAILING &&
