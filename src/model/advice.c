@@ -94,8 +94,7 @@ const struct remedy_step *advice_end_maintenance(struct arena *arena, const stru
 						 size_t resource)
 {
 	const struct pcmk_resource *r = c->resources[resource].pcmk;
-	const struct cluster_node *node =
-		r->node_count == 0 ? NULL : cluster_node_find(c, r->nodes[0]);
+	const struct cluster_node *node = cluster_node_find(c, pacemaker_first_node(r));
 	if (c->pacemaker->summary.maintenance_mode == TRI_TRUE)
 		return advice_keep(arena, REMEDY_DO(arena, DO_MAINTENANCE_MODE, "off"));
 	if (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE)

@@ -29,7 +29,7 @@ static void bundle_add_part(const struct pacemaker *pacemaker, size_t leaf, stru
 		replica->connection = leaf;
 	} else if (!text_has_prefix(suffix, "ip-")) {
 		replica->container = leaf;
-		replica->host = r->node_count == 0 ? NULL : r->nodes[0];
+		replica->host = pacemaker_first_node(r);
 	}
 }
 
@@ -60,10 +60,10 @@ bool bundle_replica(const struct pacemaker *pacemaker, size_t resource, struct r
 
 static size_t bundle_find_container(const struct cluster *cluster, const char *node)
 {
-	const struct cluster_node *guest = cluster_node_find(cluster, node);
-	if (guest == NULL || guest->pcmk == NULL || guest->pcmk->type != PCMK_NODE_BUNDLE)
+	const struct pcmk_node *guest = cluster_pacemaker_node(cluster, node);
+	if (guest == NULL || guest->type != PCMK_NODE_BUNDLE)
 		return CLUSTER_NONE;
-	return cluster_resource_first(cluster, guest->pcmk->container);
+	return cluster_resource_first(cluster, guest->container);
 }
 
 bool bundle_replica_of_node(const struct cluster *cluster, const char *node, struct replica *out)

@@ -121,7 +121,7 @@ bool cib_has_new_roles(const struct cib *cib)
 	static const char prefix[] = "pacemaker-";
 	int64_t major = 0;
 	int64_t minor = 0;
-	if (cib->schema == NULL || !text_has_prefix(cib->schema, prefix))
+	if (!text_has_prefix(cib->schema, prefix))
 		return true;
 	const char *version = cib->schema + strlen(prefix);
 	const char *dot = strchr(version, '.');
@@ -133,7 +133,7 @@ bool cib_has_new_roles(const struct cib *cib)
 
 bool cib_is_drbd_fence(const char *id)
 {
-	return id != NULL && text_has_prefix(id, "drbd-fence-by-handler");
+	return text_has_prefix(id, "drbd-fence-by-handler");
 }
 
 size_t cib_promoted_max(const struct cib_resource *r)
@@ -303,7 +303,7 @@ const struct cib_resource *cib_meta_set_on(const struct cib *cib, const struct c
 const char *cib_meta_around(const struct cib *cib, const struct cib_resource *r, const char *name)
 {
 	const struct cib_resource *template = cib_resource_find(cib, r->template_id);
-	const char *value = template == NULL ? NULL : cib_value(&template->meta, name);
+	const char *value = cib_meta(template, name);
 	if (value != NULL)
 		return value;
 	return cib_value(r->parent < 0 ? &cib->resource_defaults : &cib->resources[r->parent].meta,

@@ -145,7 +145,7 @@ bool cluster_is_promotable(const struct cluster *cluster, size_t resource)
 static bool waits_for_fencing(const struct cluster *cluster, const struct cluster_resource *leaf)
 {
 	const struct pcmk_requirement_facts facts = {
-		.meta = leaf->cib == NULL ? NULL : cib_value(&leaf->cib->meta, "requires"),
+		.meta = cib_meta(leaf->cib, "requires"),
 		.is_fence_device = pacemaker_is_fence_device(leaf->pcmk),
 		.is_remote_connection = same_text(leaf->pcmk->agent, "ocf:pacemaker:remote"),
 		.fencing_enabled = cluster->pacemaker->summary.stonith_enabled != TRI_FALSE,
@@ -161,9 +161,8 @@ size_t cluster_active_count(const struct cluster *cluster, size_t leaf)
 		return r->pcmk->nodes_running_on > 0 ? (size_t)r->pcmk->nodes_running_on
 						     : r->pcmk->node_count;
 	for (uint32_t i = 0; i < r->pcmk->node_count; i++) {
-		const struct cluster_node *node = cluster_node_find(cluster, r->pcmk->nodes[i]);
-		count += node == NULL || node->pcmk == NULL ||
-			 (node->pcmk->online != TRI_FALSE && node->pcmk->unclean != TRI_TRUE);
+		const struct pcmk_node *node = cluster_pacemaker_node(cluster, r->pcmk->nodes[i]);
+		count += !pacemaker_node_is_offline(node) && !pacemaker_node_is_unclean(node);
 	}
 	return count;
 }
@@ -217,7 +216,5 @@ bool cluster_lacks_quorum(const struct cluster *cluster)
 
 bool cluster_can_fence(const struct cluster *cluster)
 {
-	return cluster->has_fence_device ||
-	       (cluster->cib != NULL &&
-		value_true(cib_value(&cluster->cib->properties, "have-watchdog")));
+	return cluster->has_fence_device || value_true(cib_property(cluster->cib, "have-watchdog"));
 }

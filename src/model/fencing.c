@@ -52,7 +52,7 @@ struct fencing fencing_find_configured(const struct cluster *cluster, struct are
 	struct vec devices = { 0 };
 	for (size_t i = 0; i < cib->resource_count; i++) {
 		const struct cib_resource *r = &cib->resources[i];
-		if (r->kind == CIB_PRIMITIVE && cib_is_fencing(r))
+		if (cib_is_fencing(r))
 			VEC_ADD(&devices, struct fencing_device, r,
 				cluster_resource_first(cluster, r->id));
 	}
@@ -103,8 +103,7 @@ static bool fencing_has_failed_on(const struct cluster_resource *device, const c
 /* Whether Pacemaker reports that SBD does not run. False if it reports nothing. */
 static bool fencing_lacks_sbd(const struct cib *cib)
 {
-	const char *watchdog = cib == NULL ? NULL : cib_value(&cib->properties, "have-watchdog");
-	return watchdog != NULL && !value_true(watchdog);
+	return pacemaker_value_is_off(cib_property(cib, "have-watchdog"));
 }
 
 static bool fencing_is_sbd(const struct cib_resource *device)
@@ -121,8 +120,7 @@ static bool fencing_is_allowed_on(const struct cluster *cluster, const struct ci
 	if (cib == NULL || device == NULL || cluster->has_patterns ||
 	    cluster->pacemaker->summary.symmetric != TRI_FALSE)
 		return true;
-	for (const struct cib_resource *r = device; r != NULL;
-	     r = r->parent < 0 ? NULL : &cib->resources[r->parent]) {
+	for (const struct cib_resource *r = device; r != NULL; r = cib_parent(cib, r)) {
 		size_t i = map_get(&cluster->claims_of, r->id);
 		for (; i != MAP_NONE; i = (size_t)cluster->claims[i].next - 1) {
 			const struct cib_constraint *c = cluster->claims[i].constraint;
@@ -144,8 +142,7 @@ static enum fencing_obstacle fencing_useless(const struct cluster *cluster,
 		return FENCING_AWAITS_DUMP;
 	if (device->resource != CLUSTER_NONE
 		    ? pcmk_is_kept_stopped(cluster->pacemaker, device->resource)
-		    : cib != NULL &&
-			      value_role(cib_value(&cib->meta, "target-role")) == PCMK_ROLE_STOPPED)
+		    : value_role(cib_meta(cib, "target-role")) == PCMK_ROLE_STOPPED)
 		return FENCING_DISABLED;
 	if (fencing_is_sbd(cib) && fencing_lacks_sbd(cluster->cib))
 		return FENCING_NO_SBD;
@@ -196,7 +193,7 @@ struct fencing_block fencing_examine(const struct fencing *fencing,
 		return block;
 	for (size_t i = 0; i < count; i++) {
 		const char *user = fencing_user(fencing, i);
-		if (user == NULL || same_text(user, node))
+		if (same_or_any(user, node))
 			continue;
 		const enum fencing_obstacle obstacle =
 			fencing_try_user(fencing, device, user, &block.ban);
@@ -582,10 +579,9 @@ static void fencing_apply_last_try(const struct fencing *fencing, const char *no
 		return;
 	bool failed = f->outcome == PCMK_FENCING_FAILED;
 	answer->works = tri_of(!failed);
-	answer->text =
-		arena_printf(fencing->arena, "%s; its last fencing %s%s%s", answer->text,
-			     failed ? "failed" : "succeeded", f->completed.text == NULL ? "" : ", ",
-			     text_or(f->completed.text, ""));
+	answer->text = arena_printf(fencing->arena, "%s; its last fencing %s%s", answer->text,
+				    failed ? "failed" : "succeeded",
+				    arena_prefixed(fencing->arena, ", ", f->completed.text));
 	if (!failed && f->completed.ms > answer->last_answer_ms)
 		answer->last_answer_ms = f->completed.ms;
 }
@@ -707,8 +703,8 @@ const char *fencing_proof(const struct fencing *fencing, const struct fencing_an
 	for (size_t i = 0; i < answer->fact_count; i++) {
 		const struct fencing_fact *fact = &answer->facts[i];
 		const char *time = fact->at_ms >= 0 ? CLOCK_RFC3339(fact->at_ms) : "";
-		bytes_printf(&proof, "%s%s: %s%s%s", proof.data == NULL ? "" : "; ", fact->what,
-			     fact->text, time[0] == '\0' ? "" : " ", time);
+		bytes_join(&proof, "; ", "%s: %s%s%s", fact->what, fact->text,
+			   time[0] == '\0' ? "" : " ", time);
 	}
 	const char *text = arena_strdup(fencing->arena, proof.data);
 	bytes_done(&proof);
@@ -726,8 +722,7 @@ const struct pcmk_fencing *fencing_find_departure(const struct cluster *cluster,
 
 bool fencing_was_skipped(const struct cluster *cluster, const char *node)
 {
-	const struct cluster_node *found = cluster_node_find(cluster, node);
-	return found != NULL && found->pcmk != NULL && found->pcmk->online == TRI_FALSE &&
-	       found->pcmk->expected_up == TRI_TRUE &&
+	const struct pcmk_node *found = cluster_pacemaker_node(cluster, node);
+	return pacemaker_node_is_offline(found) && found->expected_up == TRI_TRUE &&
 	       cluster->pacemaker->summary.stonith_enabled == TRI_FALSE;
 }

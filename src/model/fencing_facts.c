@@ -97,7 +97,7 @@ struct sbd_loss fencing_sbd_find_own_loss(const struct snapshot *snapshot, const
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct node_tools *tools = fencing_sbd_current_tools(snapshot, i);
 		const struct sbd_device *device = fencing_sbd_find_device(tools, path);
-		if (device != NULL && device->readable == TRI_FALSE && tools->node != NULL &&
+		if (device != NULL && device->readable == TRI_FALSE &&
 		    host_is_same(tools->node, node))
 			return (struct sbd_loss){ .device = device, .node = node };
 	}
@@ -112,8 +112,8 @@ struct sbd_loss fencing_sbd_find_loss(const struct cluster *cluster, const char 
 		return loss;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *other = &cluster->nodes[i];
-		if (!pacemaker_node_is_member(other->pcmk) || other->pcmk->online != TRI_TRUE ||
-		    other->pcmk->pending == TRI_TRUE || strcasecmp(other->name, node) == 0)
+		if (!pacemaker_node_is_member(other->pcmk) ||
+		    !pacemaker_node_has_joined(other->pcmk) || strcasecmp(other->name, node) == 0)
 			continue;
 		loss = fencing_sbd_find_own_loss(cluster->snapshot, path, other->name);
 		if (loss.device == NULL)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -59,14 +60,13 @@ bool hap_is_near_limit(const struct hap_row *row)
 
 bool hap_has_no_address(const struct hap_row *row)
 {
-	return row->type == HAP_SERVER && row->state == HAP_STATE_MAINT && row->status != NULL &&
-	       strstr(row->status, "(resolution)") != NULL;
+	return row->type == HAP_SERVER && row->state == HAP_STATE_MAINT &&
+	       text_contains(row->status, "(resolution)");
 }
 
 bool haproxy_is_unpublished(const struct hap_row *row)
 {
-	return row->type == HAP_BACKEND && row->status != NULL &&
-	       strstr(row->status, "(UNPUB)") != NULL;
+	return row->type == HAP_BACKEND && text_contains(row->status, "(UNPUB)");
 }
 
 /* Whether no check has failed last: "L4OK", "L7OK", "L7OKC", "PROCOK", and "INI" before the first one. */
@@ -84,8 +84,8 @@ bool hap_is_turning(const struct hap_row *row)
 	/* One that has just started needs a check until it is up for good, "UP 1/3", and from 3.5 on several. */
 	if (row->state == HAP_STATE_UP && haproxy_has_passed(row))
 		return false;
-	return (row->state == HAP_STATE_UP || row->state == HAP_STATE_DOWN) && count[1] >= '0' &&
-	       count[1] <= '9' && strchr(count, '/') != NULL;
+	return (row->state == HAP_STATE_UP || row->state == HAP_STATE_DOWN) &&
+	       ascii_is_digit(count[1]) && strchr(count, '/') != NULL;
 }
 
 enum mark hap_mark(const struct hap_row *row)

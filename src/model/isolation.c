@@ -29,7 +29,7 @@ static const struct node_tools *isolation_find_side(const struct snapshot *snaps
 {
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section == NULL || !visibility_is_current(source))
+		if (!visibility_has_current_data(source))
 			continue;
 		const struct node_tools *tools = source->section->data.tools;
 		if (tools->totem != NULL && isolation_sees(tools->totem, with) &&

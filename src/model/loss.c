@@ -32,8 +32,8 @@ struct loss loss_of_section(struct section *section, bool ends_quorum)
 
 bool loss_is_possible(const struct pcmk_node *node)
 {
-	return node != NULL && node->type == PCMK_NODE_MEMBER && node->online == TRI_TRUE &&
-	       node->unclean != TRI_TRUE && node->pending != TRI_TRUE;
+	return pacemaker_node_is_member(node) && pacemaker_node_has_joined(node) &&
+	       node->unclean != TRI_TRUE;
 }
 
 /* Of an even split the half with the lowest node number stays quorate, unless auto_tie_breaker_node, which corosync tells
@@ -67,7 +67,7 @@ static bool turns_majority(const struct cluster *cluster, const struct pcmk_node
 	size_t here = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct pcmk_node *other = cluster->nodes[i].pcmk;
-		if (other == NULL || other->type != PCMK_NODE_MEMBER)
+		if (!pacemaker_node_is_member(other))
 			continue;
 		members++;
 		here += other->online == TRI_TRUE;
@@ -81,7 +81,7 @@ bool loss_turns_quorum(const struct cluster *cluster, const struct cluster_node 
 {
 	const struct corosync *corosync = cluster->corosync;
 	const struct coro_node *coro = node->coro;
-	if (node->pcmk == NULL || node->pcmk->type != PCMK_NODE_MEMBER)
+	if (!pacemaker_node_is_member(node->pcmk))
 		return false;
 	if (corosync == NULL)
 		return turns_majority(cluster, node->pcmk);

@@ -9,8 +9,10 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/bytes.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "model/profile_agents.h"
 
 /* In a map: more than one host has this name. */
@@ -32,7 +34,7 @@ static bool names_read_ipv4(const char *text, unsigned char bytes[static 4])
 	for (int i = 0; i < 4; i++) {
 		const char *first = text;
 		int value = 0;
-		while (*text >= '0' && *text <= '9' && value <= UINT8_MAX)
+		while (ascii_is_digit(*text) && value <= UINT8_MAX)
 			value = value * 10 + (*text++ - '0');
 		if (text == first || value > UINT8_MAX || (*first == '0' && text > first + 1))
 			return false;
@@ -140,7 +142,7 @@ size_t name_base_len(const char *id)
 {
 	size_t len = strlen(id);
 	size_t digits = len;
-	while (digits > 0 && id[digits - 1] >= '0' && id[digits - 1] <= '9')
+	while (digits > 0 && ascii_is_digit(id[digits - 1]))
 		digits--;
 	return digits < len && digits > 1 && id[digits - 1] == ':' ? digits - 1 : len;
 }
@@ -163,7 +165,7 @@ bool name_is_of_bundle(const char *id, size_t len, const char *bundle)
 bool name_is_of(const char *id, const char *resource)
 {
 	size_t len = name_base_len(id);
-	return strlen(resource) == len && memcmp(id, resource, len) == 0;
+	return slice_is((struct slice){ id, len }, resource);
 }
 
 size_t name_find_instance(const struct map *ids, const char *id)
@@ -223,7 +225,7 @@ static void add(struct map *map, const char *key, size_t value)
 void name_index_add(struct name_index *index, struct arena *arena, const char *name, size_t value)
 {
 	char folded[NAMES_MAX];
-	if (name == NULL || name_fold(name, folded) == 0)
+	if (name_fold(name, folded) == 0)
 		return;
 	const char *full = arena_strdup(arena, folded);
 	add(&index->full, full, value);
@@ -238,7 +240,7 @@ static size_t known(size_t value)
 size_t name_index_find_full(const struct name_index *index, const char *name)
 {
 	char folded[NAMES_MAX];
-	if (name == NULL || name_fold(name, folded) == 0)
+	if (name_fold(name, folded) == 0)
 		return NAME_NONE;
 	return known(map_get(&index->full, folded));
 }
@@ -246,7 +248,7 @@ size_t name_index_find_full(const struct name_index *index, const char *name)
 size_t name_index_find_brief(const struct name_index *index, const char *name)
 {
 	char folded[NAMES_MAX];
-	if (name == NULL || name_fold(name, folded) == 0)
+	if (name_fold(name, folded) == 0)
 		return NAME_NONE;
 	cut_domain(folded);
 	return known(map_get(&index->brief, folded));
@@ -257,7 +259,7 @@ size_t name_index_find(const struct name_index *index, const char *name)
 	char folded[NAMES_MAX];
 	/* Most names are short and in lower case already. */
 	size_t brief = map_get(&index->brief, name);
-	if (brief == MAP_NONE && name != NULL && name_fold(name, folded) > 0 &&
+	if (brief == MAP_NONE && name_fold(name, folded) > 0 &&
 	    (cut_domain(folded) || strcmp(folded, name) != 0))
 		brief = map_get(&index->brief, folded);
 	/* Who alone has the name without a domain is also the one who has the whole. */

@@ -75,8 +75,7 @@ const struct node_tools *node_tools_find(const struct snapshot *snapshot, const 
 {
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct section *s = snapshot->tools[i].section;
-		if (s != NULL && s->data.tools->node != NULL &&
-		    host_is_same(s->data.tools->node, node))
+		if (s != NULL && host_is_same(s->data.tools->node, node))
 			return s->data.tools;
 	}
 	return NULL;

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/find_text.h"
@@ -165,7 +166,7 @@ bool pacemaker_has_erased_history(const struct pacemaker *now, const struct pace
 
 int pcmk_is_disabled(const struct pcmk_resource *r)
 {
-	return r->target_role != NULL && value_role(r->target_role) == PCMK_ROLE_STOPPED;
+	return value_role(r->target_role) == PCMK_ROLE_STOPPED;
 }
 
 bool pcmk_is_kept_stopped(const struct pacemaker *pacemaker, size_t i)
@@ -206,7 +207,7 @@ size_t pcmk_unit(const struct pacemaker *pacemaker, size_t i)
 	size_t unit = i;
 	for (int32_t up = (int32_t)i; up >= 0; up = pacemaker->resources[up].parent) {
 		enum pcmk_kind kind = pacemaker->resources[up].kind;
-		if (kind == PCMK_CLONE || kind == PCMK_BUNDLE)
+		if (pacemaker_has_instances(kind))
 			unit = (size_t)up;
 	}
 	return unit;
@@ -231,7 +232,7 @@ const char *pcmk_history_lag(const struct pacemaker *pacemaker, char *out, size_
 
 bool pacemaker_is_fence_device(const struct pcmk_resource *r)
 {
-	return r->agent != NULL && text_has_prefix(r->agent, "stonith:");
+	return text_has_prefix(r->agent, "stonith:");
 }
 
 enum severity pacemaker_failure_severity(const struct pcmk_resource *r)
@@ -355,7 +356,7 @@ const struct pcmk_fencing *pcmk_fencing_of(const struct pacemaker *pacemaker, co
 	/* The history is told newest first. */
 	for (size_t i = 0; i < pacemaker->fencing_count; i++) {
 		const struct pcmk_fencing *f = &pacemaker->fencing[i];
-		if ((node == NULL || same_text(f->target, node)) && f->outcome == outcome)
+		if (same_or_any(node, f->target) && f->outcome == outcome)
 			return f;
 	}
 	return NULL;
@@ -375,8 +376,7 @@ const struct pcmk_fencing *pacemaker_fencing_last_try(const struct pacemaker *pa
 
 static bool has_fenced(const struct pcmk_fencing *f, const char *node)
 {
-	return f->target != NULL && (node == NULL || strcmp(f->target, node) == 0) &&
-	       pacemaker_fencing_is_down(f);
+	return f->target != NULL && same_or_any(node, f->target) && pacemaker_fencing_is_down(f);
 }
 
 const struct pcmk_fencing *pcmk_last_fenced(const struct pacemaker *pacemaker, const char *node)
@@ -609,13 +609,13 @@ int value_name_cmp(const char *a, const char *b)
 const char *value_fold(const char *s, struct arena *arena)
 {
 	const char *capital = s;
-	while (*capital != '\0' && !(*capital >= 'A' && *capital <= 'Z'))
+	while (*capital != '\0' && !ascii_is_upper(*capital))
 		capital++;
 	if (*capital == '\0')
 		return s;
 	char *copy = arena_strdup(arena, s);
 	for (char *c = copy + (capital - s); *c != '\0'; c++)
-		*c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c;
+		*c = ascii_lower(*c);
 	return copy;
 }
 

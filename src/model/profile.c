@@ -379,8 +379,7 @@ static bool profile_folded_has_word(const char *name, const char *words)
 bool profile_name_has_word(const char *name, const char *words)
 {
 	char folded[NAMES_MAX];
-	return name != NULL && name_fold(name, folded) > 0 &&
-	       profile_folded_has_word(folded, words);
+	return name_fold(name, folded) > 0 && profile_folded_has_word(folded, words);
 }
 
 bool profile_names_role(const char *check)
@@ -393,7 +392,7 @@ bool profile_names_role(const char *check)
 const struct profile *profile_of_name(const char *name)
 {
 	char folded[NAMES_MAX];
-	if (name == NULL || name_fold(name, folded) == 0)
+	if (name_fold(name, folded) == 0)
 		return NULL;
 	const struct profile *first = NULL;
 	for (const char *at = folded; *at != '\0'; at++) {

@@ -86,7 +86,7 @@ const char *profile_names_plain(const char *name, enum name_kind kind,
 				char buffer[static NAMES_MAX])
 {
 	char *plain = buffer;
-	if (name == NULL || name_fold(name, buffer) == 0)
+	if (name_fold(name, buffer) == 0)
 		return NULL;
 	for (char *dash = buffer; (dash = strchr(dash, '-')) != NULL;)
 		*dash++ = '_';

@@ -51,7 +51,7 @@ bool reason_is_refusal(enum reason_kind kind)
 
 bool reason_is_logged(const struct reason *reason, const char *text)
 {
-	return reason != NULL && reason->kind == REASON_ERROR && reason->log_line != NULL &&
+	return reason_kind_of(reason) == REASON_ERROR && reason->log_line != NULL &&
 	       same_text(reason->text, text);
 }
 

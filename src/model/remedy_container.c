@@ -30,10 +30,10 @@ void remedy_enter_container(struct remedy_step *step, const char *engine, const 
 bool remedy_enter_replica(const struct cluster *cluster, struct remedy_step *step,
 			  struct arena *arena)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, step->node);
-	if (node == NULL || node->pcmk == NULL || node->pcmk->type != PCMK_NODE_BUNDLE)
+	const struct pcmk_node *node = cluster_pacemaker_node(cluster, step->node);
+	if (node == NULL || node->type != PCMK_NODE_BUNDLE)
 		return true;
-	const size_t at = cluster_resource_first(cluster, node->pcmk->container);
+	const size_t at = cluster_resource_first(cluster, node->container);
 	if (at == CLUSTER_NONE || cluster->resources[at].pcmk->node_count == 0)
 		return false;
 	const struct pcmk_resource *container = cluster->resources[at].pcmk;

@@ -109,9 +109,9 @@ const char *app_property(const struct app *a, const char *format, ...)
 	va_start(args, format);
 	int len = vsnprintf(name, sizeof(name), format, args);
 	va_end(args);
-	if (a->cluster->cib == NULL || len < 0 || (size_t)len >= sizeof(name))
+	if (len < 0 || (size_t)len >= sizeof(name))
 		return NULL;
-	return app_shown_value(cib_value(&a->cluster->cib->properties, name));
+	return app_shown_value(cib_property(a->cluster->cib, name));
 }
 
 bool app_has_properties(const struct app *a)
@@ -121,12 +121,12 @@ bool app_has_properties(const struct app *a)
 
 const char *app_parameter(const struct app *a, const char *name)
 {
-	return a->cib == NULL ? NULL : app_shown_value(cib_value(&a->cib->parameters, name));
+	return app_shown_value(cib_parameter(a->cib, name));
 }
 
 const char *app_meta(const struct app *a, const char *name)
 {
-	return a->cib == NULL ? NULL : app_shown_value(cib_value(&a->cib->meta, name));
+	return app_shown_value(cib_meta(a->cib, name));
 }
 
 bool app_score(const struct app *a, const struct app_node *n, int64_t *score)
@@ -248,8 +248,8 @@ static int app_role_rank(enum pcmk_role role)
 
 static struct app_node *app_find_node(const struct app *a, const char *name)
 {
-	for (size_t i = 0; name != NULL && i < a->count; i++) {
-		if (strcmp(a->nodes[i].node->name, name) == 0)
+	for (size_t i = 0; i < a->count; i++) {
+		if (same_text(a->nodes[i].node->name, name))
 			return &a->nodes[i];
 	}
 	return NULL;
@@ -343,7 +343,7 @@ static size_t app_list_ids(const struct app *a, const char *ids[static NESTED_MA
 	const struct cib *cib = a->cluster->cib;
 	size_t count = 0;
 	for (const struct cib_resource *r = a->cib; r != NULL && count < NESTED_MAX;
-	     r = r->parent < 0 ? NULL : &cib->resources[r->parent])
+	     r = cib_parent(cib, r))
 		ids[count++] = r->id;
 	size_t at = a->cib == NULL ? cluster_resource_first(a->cluster, a->id) : CLUSTER_NONE;
 	while (at != CLUSTER_NONE && count < NESTED_MAX) {
@@ -430,7 +430,7 @@ static void app_find_bars(struct app *a)
 	const char *symmetric = app_property(a, "symmetric-cluster");
 	const char *ids[NESTED_MAX];
 	size_t count = app_list_ids(a, ids);
-	a->by_invitation = symmetric != NULL && !value_true(symmetric);
+	a->by_invitation = pacemaker_value_is_off(symmetric);
 	for (size_t i = 0; i < count; i++) {
 		size_t claim = map_get(&cluster->claims_of, ids[i]);
 		size_t ban = map_get(&cluster->bans_of, ids[i]);
@@ -620,7 +620,7 @@ static bool app_is_unscored(const struct app *a, struct app_node *n, enum applic
 	int64_t score;
 	if (app_leader(a) == NULL || app_hides_scores(a) || app_score(a, n, &score))
 		return false;
-	app_say(a, n, role, app_has_run_for(a, n, SCORED_MS) ? COPY_UNKNOWN : COPY_BUSY,
+	app_say(a, n, role, app_after_grace(a, n, SCORED_MS, COPY_UNKNOWN),
 		"%s has no promotion score", n->node->name);
 	return true;
 }

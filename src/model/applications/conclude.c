@@ -97,7 +97,7 @@ static struct tally conclude_tally(const struct app *a)
 static bool conclude_is_repeated(const struct app *a, size_t node)
 {
 	const struct application_node *out = &a->nodes[node].out;
-	for (size_t i = 0; i < node && out->note != NULL; i++) {
+	for (size_t i = 0; i < node; i++) {
 		const struct application_node *before = &a->nodes[i].out;
 		if (before->copy == out->copy && same_text(before->note, out->note))
 			return true;
@@ -185,7 +185,7 @@ static void conclude_alone(const struct app *a, const struct tally *t, struct ap
 			     conclude_first_bad(a));
 	} else {
 		conclude_set(out, APPLICATION_BY_DESIGN, "no other node is configured to take over",
-			     a->design == NULL ? conclude_app_notes(a, COPY_SPARE) : a->design);
+			     text_or(a->design, conclude_app_notes(a, COPY_SPARE)));
 	}
 }
 

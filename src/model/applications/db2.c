@@ -39,8 +39,7 @@ static void db2_judge_standby(struct app *a, struct app_node *n)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
 			"the agent does not report whether %s is in peer state", name);
 	else if (!app_score(a, n, &score) || score <= 0)
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY,
+		app_say(a, n, APPLICATION_SECONDARY, app_after_grace(a, n, TOLD_MS, COPY_BAD),
 			"%s is not in peer state and cannot take over", name);
 	else
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);

@@ -44,7 +44,7 @@ static void described_judge_copy(const struct app *a, struct app_node *n,
 	if (rule->sync == NULL)
 		app_set(n, role, good, NULL);
 	else if (sync == NULL)
-		app_say(a, n, role, app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, role, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"the sync state of %s is unknown", name);
 	else if (text_is_among(rule->bad, rule->bad_count, sync))
 		app_set_out_of_sync(a, n, role, sync);
@@ -72,8 +72,7 @@ static void described_judge_node(const struct app *a, struct app_node *n)
 	else if (follows)
 		described_judge_copy(a, n, APPLICATION_SECONDARY, COPY_READY);
 	else
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, APPLICATION_SECONDARY, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"%s is not reporting its role", n->node->name);
 }
 

@@ -35,7 +35,7 @@ static bool drbd_replica_is_running(const struct app_node *n)
 static bool drbd_replica_read_report(const struct app *a, const struct snapshot_source *source,
 				     struct report *out)
 {
-	if (source->section == NULL || !visibility_is_current(source))
+	if (!visibility_has_current_data(source))
 		return false;
 	const struct node_tools *tools = source->section->data.tools;
 	*out = (struct report){

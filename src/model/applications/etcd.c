@@ -23,13 +23,11 @@ static void etcd_judge_member(struct app *a, struct app_node *n, const char *alo
 	else if (same_text(joins, name))
 		app_say(a, n, APPLICATION_MEMBER, COPY_BUSY, "%s is joining as a learner", name);
 	else if (alone != NULL && strcmp(alone, name) != 0)
-		app_say(a, n, APPLICATION_MEMBER,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY,
+		app_say(a, n, APPLICATION_MEMBER, app_after_grace(a, n, TOLD_MS, COPY_BAD),
 			"%s is not voting: %s is the only etcd member", name, alone);
 	else if (alone == NULL && app_attribute(n, "member_id") == NULL &&
 		 app_attribute(n, "cluster_id") == NULL)
-		app_say(a, n, APPLICATION_MEMBER,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, APPLICATION_MEMBER, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"%s has not reported which cluster it belongs to", name);
 	else
 		app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);

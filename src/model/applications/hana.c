@@ -99,7 +99,7 @@ static const char *hana_sync_state(const struct hana *h, const struct app_node *
 static size_t hana_count_nodes(const struct hana *h, const char *site)
 {
 	size_t nodes = 0;
-	for (size_t i = 0; i < h->a->count && site != NULL; i++)
+	for (size_t i = 0; i < h->a->count; i++)
 		nodes += same_text(h->nodes[i].site, site);
 	return nodes;
 }
@@ -303,10 +303,9 @@ static void hana_judge_running(const struct hana *h, struct app_node *n, const s
 		app_say(h->a, n, APPLICATION_PROMOTING, COPY_BUSY, "takeover in progress on %s",
 			name);
 	} else if (f->srr == 0 || f->lss == 0 || (f->srr == '-' && f->lss >= '2')) {
-		bool late = app_has_run_for(h->a, n, ROLES_MS);
 		app_say(h->a, n, leads ? APPLICATION_PRIMARY : APPLICATION_SECONDARY,
-			late ? COPY_UNKNOWN : COPY_BUSY, "%s has not reported %s", name,
-			f->site == NULL ? "its HANA site and role" : "its HANA role");
+			app_after_grace(h->a, n, ROLES_MS, COPY_UNKNOWN), "%s has not reported %s",
+			name, f->site == NULL ? "its HANA site and role" : "its HANA role");
 	} else if (f->lss < '2') {
 		app_set(n, APPLICATION_STOPPED, COPY_BAD,
 			f->is_master ? app_text(h->a, "HANA is down on %s", name) : NULL);
@@ -351,9 +350,8 @@ static bool hana_is_watched(const struct hana *h, const struct app_node *n)
 	bool known = false;
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct cib_resource *r = cluster->resources[i].cib;
-		const char *sid = r == NULL ? NULL : cib_value(&r->parameters, "SID");
-		if (sid == NULL || r->type == NULL || strcasecmp(sid, h->sid) != 0 ||
-		    !text_has_prefix(r->type, "SAPHanaTopology"))
+		const char *sid = cib_parameter(r, "SID");
+		if (!value_same(sid, h->sid) || !text_has_prefix(r->type, "SAPHanaTopology"))
 			continue;
 		known = true;
 		if (pcmk_is_on(cluster->resources[i].pcmk, n->node->name))

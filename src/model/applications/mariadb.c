@@ -34,7 +34,7 @@ static bool mariadb_is_voter(const struct app *a, const struct app_node *n)
 static size_t mariadb_wanted_voters(const struct app *a)
 {
 	int64_t most;
-	const char *max = a->cib == NULL ? NULL : cib_value(&a->cib->meta, "clone-max");
+	const char *max = cib_meta(a->cib, "clone-max");
 	size_t instances = num_i64(max, 1, INT32_MAX, &most) ? (size_t)most : a->capacity;
 	return instances > 1 ? instances - 1 : 1;
 }
@@ -48,13 +48,12 @@ static const struct mariadb_replica *mariadb_find_replica(const struct app *a,
 	const char *socket = text_or(app_parameter(a, "socket"), "");
 	for (size_t i = 0; leader != NULL && i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section == NULL || !visibility_is_current(source))
+		if (!visibility_has_current_data(source))
 			continue;
 		const struct node_tools *tools = source->section->data.tools;
 		const struct mariadb_replica *replica =
 			FIND_BY(tools->replicas, tools->replica_count, socket, socket);
-		if (replica == NULL || tools->node == NULL ||
-		    !host_is_same(tools->node, n->node->name))
+		if (replica == NULL || !host_is_same(tools->node, n->node->name))
 			continue;
 		int64_t read_ms = MAX(source->section->taken_wall_ms, source->status.confirmed_ms);
 		int64_t valid_ms = MAX(n->since_ms, leader->since_ms);

@@ -16,8 +16,7 @@ static void mysql_judge_standby(struct app *a, struct app_node *n, const char *r
 {
 	const char *name = n->node->name;
 	if (readable == NULL)
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, APPLICATION_SECONDARY, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"unknown whether %s is replicating from the primary", name);
 	else if (strcmp(readable, "1") == 0)
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);

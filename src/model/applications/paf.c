@@ -101,8 +101,7 @@ static void paf_judge_standby(struct app *a, struct app_node *n, bool scored, in
 {
 	const char *name = n->node->name;
 	if (!scored)
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, APPLICATION_SECONDARY, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"%s has no promotion score yet", name);
 	else if (score == -1 && app_has_followed_for(a, n, TOLD_MS))
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,

@@ -117,8 +117,7 @@ static void pgsql_judge_standby(const struct pgsql *p, struct app_node *n, const
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"%s is receiving nothing from the primary", name);
 	} else if (data == NULL || status == NULL) {
-		app_say(a, n, APPLICATION_SECONDARY,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_say(a, n, APPLICATION_SECONDARY, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			"the replication state of %s is unknown", name);
 	} else if (!text_is_choice("HS:sync|HS:async|HS:potential|HS:connected", status)) {
 		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
@@ -156,7 +155,7 @@ static void pgsql_require_synchronous(const struct pgsql *p)
 		if (n->out.copy != COPY_SPARE || n->leads != BAR_NONE)
 			continue;
 		n->since_ms = MAX(n->since_ms, p->reconnecting_ms);
-		n->out.copy = app_has_run_for(a, n, TOLD_MS) ? COPY_BAD : COPY_BUSY;
+		n->out.copy = app_after_grace(a, n, TOLD_MS, COPY_BAD);
 	}
 }
 

@@ -70,8 +70,7 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 	int64_t value;
 	const char *text = app_attribute(n, "%s", name);
 	if (wanted < 0 || !num_i64(text, 0, INT64_MAX, &value)) {
-		app_set(n, APPLICATION_MEMBER,
-			app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+		app_set(n, APPLICATION_MEMBER, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			wanted < 0 ? "the ping targets are unknown"
 				   : app_text(a, "%s has not reported its connectivity",
 					      n->node->name));

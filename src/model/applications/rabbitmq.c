@@ -21,7 +21,7 @@ static void rabbitmq_judge(struct app *a)
 			app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);
 		else
 			app_say(a, n, APPLICATION_MEMBER,
-				app_has_run_for(a, n, TOLD_MS) ? COPY_UNKNOWN : COPY_BUSY,
+				app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 				"%s has not reported joining the cluster", n->node->name);
 	}
 	/* With rabbitmq-server-ha, the other nodes join the promoted one. */

@@ -171,11 +171,8 @@ static const struct link_host *links_host_of_instance(const struct cluster *clus
 
 bool links_is_local(const struct cluster_proxy *server)
 {
-	char host[NAMES_MAX];
-	char key[ADDRESS_KEY_SIZE];
-	const char *address = text_or(server->row->texts[HAP_ADDR], "");
-	return same_text(address, "unix") || (address_host(address, host, sizeof(host)) &&
-					      address_key(host, key) && address_key_is_local(key));
+	const char *address = server->row->texts[HAP_ADDR];
+	return same_text(address, "unix") || names_is_local_host(address);
 }
 
 static const struct link_host *links_host_of_address(const struct cluster *cluster,

@@ -143,7 +143,7 @@ static bool runs_haproxy(struct cluster_join *join, const struct cluster_resourc
 	if (bundle_replica(pacemaker, leaf, &replica) && replica.inner == CLUSTER_NONE)
 		return leaf == replica.container &&
 		       bundle_is_haproxy_image(pacemaker->resources[replica.bundle].image);
-	const char *binary = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "binfile");
+	const char *binary = cib_parameter(r->cib, "binfile");
 	const char *name = binary == NULL ? NULL : strrchr(binary, '/');
 	return binary != NULL && strcmp(name == NULL ? binary : name + 1, "haproxy") == 0;
 }
@@ -153,8 +153,7 @@ static bool join_cib_mentions_haproxy(struct cluster_join *join, const struct cl
 {
 	return join_agent(join, r->pcmk->agent).mentions_haproxy ||
 	       profile_names_has_haproxy(r->pcmk->image) ||
-	       (r->cib != NULL &&
-		profile_names_has_haproxy(cib_value(&r->cib->parameters, "image")));
+	       profile_names_has_haproxy(cib_parameter(r->cib, "image"));
 }
 
 /* The node whose host reports about an instance, or CLUSTER_NONE. */
@@ -180,7 +179,7 @@ static size_t join_cib_find_named(struct cluster_join *join, const char *name)
 	if (node != NAME_NONE || !address_host(name, host, sizeof(host)))
 		return node;
 	node = name_index_find(&join->node_names, host);
-	if (node == NAME_NONE && address_key(host, key) && !address_key_is_local(key))
+	if (node == NAME_NONE && names_routable_key(host, key))
 		node = join_node_of_address(join, key);
 	return node;
 }
@@ -272,7 +271,7 @@ bool join_leaves(struct cluster_join *join)
 				.cib = r->cib,
 				.port = join->service_count > 0 ? join_leaf_port(join, r) : -1,
 				.is_haproxy = runs_haproxy(join, r),
-				.is_fencing = r->cib != NULL && cib_is_fencing(r->cib),
+				.is_fencing = cib_is_fencing(r->cib),
 				.is_device = pacemaker_is_fence_device(r->pcmk),
 			};
 		cluster->has_fence_device = cluster->has_fence_device || leaf->is_device;
@@ -321,10 +320,8 @@ bool join_instances(struct cluster_join *join)
 /* Whether an address is told that is not one which every host has. */
 static bool has_address(const char *text)
 {
-	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
-	return address_host(text, host, sizeof(host)) && address_key(host, key) &&
-	       !address_key_is_local(key);
+	return names_host_key(text, key) && !address_key_is_local(key);
 }
 
 /* Several HAProxies have one server each. */

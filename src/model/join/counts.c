@@ -18,7 +18,7 @@ static void count_node(struct cluster_counts *counts, const struct pcmk_node *no
 {
 	counts->nodes.total++;
 	counts->nodes.online += node->online == TRI_TRUE;
-	counts->nodes.joined += node->online == TRI_TRUE && node->pending != TRI_TRUE;
+	counts->nodes.joined += pacemaker_node_has_joined(node);
 	counts->nodes.standby += node->standby == TRI_TRUE || node->standby_onfail == TRI_TRUE;
 	counts->nodes.maintenance += node->maintenance == TRI_TRUE;
 	counts->nodes.unclean += node->unclean == TRI_TRUE;
@@ -26,7 +26,7 @@ static void count_node(struct cluster_counts *counts, const struct pcmk_node *no
 	if (node->type != PCMK_NODE_BUNDLE)
 		return;
 	counts->support.nodes++;
-	counts->support.joined += node->online == TRI_TRUE && node->pending != TRI_TRUE;
+	counts->support.joined += pacemaker_node_has_joined(node);
 }
 
 static int64_t counts_listed(const struct pacemaker *pacemaker, unsigned part, size_t count)

@@ -52,9 +52,8 @@ static enum pcmk_role hard_constraints_second_role(const struct cluster_join *jo
 	if (role != PCMK_ROLE_PROMOTED || c->with_role != NULL || then == CLUSTER_NONE)
 		return role;
 	const struct cib_resource *clone = cib_resource_find(cluster->cib, c->with);
-	while (clone != NULL && clone->parent >= 0)
-		clone = &cluster->cib->resources[clone->parent];
-	bool is_interleaved = clone != NULL && value_true(cib_value(&clone->meta, "interleave"));
+	bool is_interleaved =
+		clone != NULL && value_true(cib_meta(cib_top(cluster->cib, clone), "interleave"));
 	return cluster->pacemaker->resources[pcmk_unit(cluster->pacemaker, then)].promotable ==
 				       TRI_TRUE ||
 			       is_interleaved

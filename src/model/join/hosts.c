@@ -182,10 +182,9 @@ static bool hosts_is_other_balancer(struct cluster_join *join, const struct snap
 	if (source->instance == NULL)
 		return false;
 	const char *reported = hosts_reported_name(join, source->instance);
-	if (reported != NULL && host_is_same(reported, host->node))
+	if (host_is_same(reported, host->node))
 		return false;
-	return host_is_same(source->instance, host->alias) ||
-	       (reported != NULL && host_is_same(reported, host->alias)) ||
+	return host_is_same(source->instance, host->alias) || host_is_same(reported, host->alias) ||
 	       (source->host != NULL && host_is_same(host_name(source->host), host->alias));
 }
 

@@ -130,9 +130,8 @@ static const char *join_choose_name(const struct cluster *cluster)
 		return cluster->snapshot->cluster_name;
 	if (cluster->corosync != NULL && cluster->corosync->cluster_name != NULL)
 		return cluster->corosync->cluster_name;
-	const char *name =
-		cluster->cib == NULL ? NULL : cib_value(&cluster->cib->properties, "cluster-name");
-	return text_is_empty(name) ? "local" : name;
+	const char *name = cib_property(cluster->cib, "cluster-name");
+	return text_if_empty(name, "local");
 }
 
 struct cluster_join *join_begin(struct snapshot *snapshot, const struct cluster_alias *aliases,

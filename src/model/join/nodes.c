@@ -111,7 +111,7 @@ static size_t match_address(const struct matcher *m, const struct pcmk_node *nod
 static void claim(struct map *map, struct arena *arena, const char *address, size_t node)
 {
 	char key[ADDRESS_KEY_SIZE];
-	if (!address_key(address, key) || address_key_is_local(key))
+	if (!names_routable_key(address, key))
 		return;
 	if (map_add_or_get(map, arena_strdup(arena, key), node) != node)
 		map_set(map, key, CLUSTER_NONE - 1);
@@ -296,7 +296,7 @@ static void node_addresses(struct cluster_join *join, struct cluster_node *node)
 		if (attribute_is_address(attribute, key) && map_add(&seen, attribute->value, count))
 			addresses[count++] = attribute->value;
 	}
-	if (remote != NULL && address_key(remote, key) && map_add(&seen, remote, count))
+	if (address_key(remote, key) && map_add(&seen, remote, count))
 		addresses[count++] = remote;
 	map_done(&seen);
 	node->addresses = addresses;

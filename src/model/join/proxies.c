@@ -243,9 +243,8 @@ static void add_backend(struct cluster_join *join, const struct hap_row *row, co
 /* A frontend or listener may tell where it listens. */
 static void add_bound(struct cluster_join *join, const struct hap_row *row, size_t at)
 {
-	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
-	if (!address_host(row->texts[HAP_ADDR], host, sizeof(host)) || !address_key(host, key))
+	if (!names_host_key(row->texts[HAP_ADDR], key))
 		return;
 	join->bound = arena_grow(join->scratch, join->bound, join->bound_count, &join->bound_cap,
 				 sizeof(*join->bound));

@@ -92,25 +92,17 @@ static bool purposes_is_optional(const struct cluster_service *s)
 	       (s->purpose == PURPOSE_REPLICAS && s->purpose_reason == BECAUSE_CHECK);
 }
 
-static bool purposes_is_local(const struct hap_row *server)
-{
-	char host[NAMES_MAX];
-	char key[ADDRESS_KEY_SIZE];
-	return address_host(server->texts[HAP_ADDR], host, sizeof(host)) &&
-	       address_key(host, key) && address_key_is_local(key);
-}
-
 /* In how many ways a server is set up less like a real one than `regular` is. */
 static int purposes_count_oddities(const struct hap_row *server, const struct hap_row *regular)
 {
 	const bool is_unchecked =
 		server->state == HAP_STATE_NO_CHECK && regular->state != HAP_STATE_NO_CHECK;
 	/* Servers on the loopback interface cannot share a port. */
-	if (purposes_is_local(regular))
+	if (names_is_local_host(regular->texts[HAP_ADDR]))
 		return is_unchecked;
 	const bool has_other_port = names_address_port(server->texts[HAP_ADDR]) !=
 				    names_address_port(regular->texts[HAP_ADDR]);
-	return is_unchecked + has_other_port + purposes_is_local(server);
+	return is_unchecked + has_other_port + names_is_local_host(server->texts[HAP_ADDR]);
 }
 
 /* A peer, too, may differ from the regular servers in one way. */

@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "model/join/steps.h"
 #include "model/network/manager_steps.h"
 #include "model/network/managers.h"
@@ -18,12 +19,12 @@ static struct application_node replicated_judge_server(const struct cluster *c,
 {
 	const struct hap_row *row = server->row;
 	struct application_node node = {
-		.node = server->node == CLUSTER_NONE ? row->name : c->nodes[server->node].name,
+		.node = text_or(cluster_node_name(c, server->node), row->name),
 		.role = APPLICATION_SECONDARY,
 		.copy = COPY_UNKNOWN,
 	};
 	const char *note = NULL;
-	if (row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN) {
+	if (haproxy_is_maint_or_drain(row)) {
 		node.role = APPLICATION_MEMBER;
 		node.copy = COPY_PLANNED;
 		note = "is out of rotation";

@@ -36,7 +36,7 @@ static const char *instance_node(const struct pacemaker *pacemaker, size_t i)
 {
 	const struct pcmk_resource *r = &pacemaker->resources[i];
 	if (pcmk_is_leaf(r))
-		return r->node_count > 0 ? r->nodes[0] : NULL;
+		return pacemaker_first_node(r);
 	for (size_t m = i + 1; m < pacemaker->resource_count; m++) {
 		const struct pcmk_resource *member = &pacemaker->resources[m];
 		if (member->depth <= r->depth)
@@ -128,7 +128,7 @@ static const char *resource_key(struct cluster_join *join, size_t i)
 		size_t node = join_node_named(join, key.node);
 		key.number = instance_number(join, (uint32_t)r->parent, node);
 	} else if (r->by_node == TRI_TRUE) {
-		key.node = r->node_count > 0 ? r->nodes[0] : NULL;
+		key.node = pacemaker_first_node(r);
 	}
 	/* Siblings of one id, which only a document grouped by node or a broken one has. */
 	uint32_t before = join->resource_tail[join->resources[i].head];
@@ -255,7 +255,7 @@ static bool is_known_to_history(const struct pacemaker *status, uint32_t i)
 	if (then == NULL)
 		return true;
 	const struct pcmk_resource *was = i < then->resource_count ? &then->resources[i] : NULL;
-	if (was == NULL || was->id == NULL || !same_text(was->id, r->id) || was->role != r->role ||
+	if (was == NULL || !same_text(was->id, r->id) || was->role != r->role ||
 	    was->node_count != r->node_count)
 		return false;
 	for (uint32_t n = 0; n < r->node_count; n++) {

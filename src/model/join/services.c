@@ -272,7 +272,7 @@ bool join_services(struct cluster_join *join)
 int join_leaf_port(struct cluster_join *join, const struct cluster_resource *r)
 {
 	int64_t port;
-	const char *said = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "port");
+	const char *said = cib_parameter(r->cib, "port");
 	if (said == NULL && r->cib != NULL)
 		said = cib_value(&r->cib->parameters, "pgport");
 	if (said != NULL)

@@ -286,8 +286,8 @@ static bool standbys_can_take_over(const struct cluster_node *node)
 	const struct pcmk_node *pcmk = node->pcmk;
 	if (node->coro != NULL && node->coro->member == TRI_FALSE)
 		return false;
-	return pacemaker_node_is_online(pcmk) && pcmk->unclean != TRI_TRUE &&
-	       pcmk->standby != TRI_TRUE && pcmk->standby_onfail != TRI_TRUE;
+	return pacemaker_node_is_working(pcmk) && pcmk->standby != TRI_TRUE &&
+	       pcmk->standby_onfail != TRI_TRUE;
 }
 
 static void standbys_find_by_resource(const struct cluster_join *join,

@@ -73,8 +73,7 @@ static bool vip_flags_is_same_server(const struct link_listener *a, const struct
 static bool vip_flags_is_host_address(const struct links *links, const char *address)
 {
 	char key[ADDRESS_KEY_SIZE];
-	return address_key(address, key) && !address_key_is_local(key) &&
-	       map_get(&links->vips, key) == MAP_NONE &&
+	return names_routable_key(address, key) && map_get(&links->vips, key) == MAP_NONE &&
 	       map_get(&links->addresses, key) != MAP_NONE;
 }
 

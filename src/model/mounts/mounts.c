@@ -55,13 +55,12 @@ static void mounts_add_resource(const struct pacemaker *pacemaker, const struct 
 {
 	const struct cib_resource *configured =
 		cib_resource_find(cib, arena_strndup(arena, r->id, strcspn(r->id, ":")));
-	const char *directory =
-		configured == NULL ? NULL : cib_value(&configured->parameters, "directory");
+	const char *directory = cib_parameter(configured, "directory");
 	if (directory == NULL || directory[0] != '/' || strchr(directory, '\n') != NULL)
 		return;
 	for (uint32_t i = 0; i < r->node_count; i++) {
 		const struct pcmk_node *node = pcmk_node_find(pacemaker, r->nodes[i]);
-		if (!pacemaker_node_is_online(node) || node->unclean == TRI_TRUE)
+		if (!pacemaker_node_is_working(node))
 			continue;
 		VEC_ADD(list, struct mount, .node = arena_strdup(arena, r->nodes[i]),
 			.resource = arena_strdup(arena, r->id),

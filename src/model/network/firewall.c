@@ -54,12 +54,11 @@ static bool firewall_is_chain_for(const char *chain, enum firewall_direction dir
 /* Whether "-d 192.0.2.1/32" is for a single host, and not that of `address`. */
 static bool firewall_is_other_host(char *destination, const char *address)
 {
-	char host[NAMES_MAX];
 	char keys[2][ADDRESS_KEY_SIZE];
 	const char *base = strsep(&destination, "/");
 	return same_text(destination, strchr(base, ':') == NULL ? "32" : "128") &&
-	       address_host(address, host, sizeof(host)) && address_key(host, keys[0]) &&
-	       address_key(base, keys[1]) && !same_text(keys[0], keys[1]);
+	       names_host_key(address, keys[0]) && address_key(base, keys[1]) &&
+	       !same_text(keys[0], keys[1]);
 }
 
 /* The target of a rule that names the port of `address`, and may apply to it; else "". */

@@ -127,7 +127,7 @@ static void liveness_check_membership(struct liveness_search *s)
 			liveness_add(s, WITNESS_COROSYNC);
 		return;
 	}
-	if (pacemaker_node_is_online(pcmk) && pcmk->unclean != TRI_TRUE &&
+	if (pacemaker_node_is_working(pcmk) &&
 	    !liveness_is_outdated(s->cluster, SECTION_PACEMAKER, NULL))
 		liveness_add(s, WITNESS_PACEMAKER);
 }

@@ -57,7 +57,7 @@ static const char *manager_steps_find_group(const struct cluster *c,
 	SERVICE_FOREACH_SERVER (server, c, s) {
 		struct network_endpoint at;
 		const char *endpoint = server->row->texts[HAP_ADDR];
-		if (endpoint == NULL || !facts_read_endpoint(endpoint, arena, &at))
+		if (!facts_read_endpoint(endpoint, arena, &at))
 			continue;
 		for (size_t i = 0; i < unit->group_count; i++) {
 			if (facts_accepts(&unit->groups[i].member, at.address, at.port))

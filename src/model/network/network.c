@@ -48,9 +48,7 @@ struct network_join {
 
 static const struct network_facts *network_current_facts(const struct snapshot_source *source)
 {
-	if (source->section == NULL || !visibility_is_current(source))
-		return NULL;
-	return source->section->data.network;
+	return visibility_has_current_data(source) ? source->section->data.network : NULL;
 }
 
 static size_t network_find_node(const struct cluster *cluster, const char *instance,
@@ -77,9 +75,11 @@ static size_t network_find_node(const struct cluster *cluster, const char *insta
 /* The last report of a lost node is out of date before its connection times out. */
 static bool network_is_lost(const struct cluster *cluster, size_t node)
 {
-	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : cluster->nodes[node].pcmk;
-	const struct coro_node *coro = node == CLUSTER_NONE ? NULL : cluster->nodes[node].coro;
-	return pacemaker_node_is_offline(pcmk) && (coro == NULL || coro->member != TRI_TRUE);
+	if (node == CLUSTER_NONE)
+		return false;
+	const struct coro_node *coro = cluster->nodes[node].coro;
+	return pacemaker_node_is_offline(cluster->nodes[node].pcmk) &&
+	       (coro == NULL || coro->member != TRI_TRUE);
 }
 
 /* Whether a node has reported that its corosync is gone, which a dead host cannot have done. */
@@ -88,7 +88,7 @@ static bool network_has_outlived_corosync(const struct cluster *cluster, size_t 
 	const struct snapshot *snapshot = cluster->snapshot;
 	const struct snapshot_source *source = FIND_BY(snapshot->opinions, snapshot->opinion_count,
 						       name, cluster->nodes[node].name);
-	return source != NULL && visibility_is_current(source) && source->section != NULL &&
+	return visibility_has_current_data(source) &&
 	       source->section->data.opinion->corosync == NULL;
 }
 
@@ -461,8 +461,7 @@ static bool network_is_verifiable(const struct cluster *cluster, const struct cl
 	    same_text(cib_value(&r->parameters, "nic"), "lo") ||
 	    cib_value(&r->parameters, "network_namespace") != NULL)
 		return false;
-	while (r->parent >= 0)
-		r = &cluster->cib->resources[r->parent];
+	r = cib_top(cluster->cib, r);
 	return r->kind == CIB_PRIMITIVE || r->kind == CIB_GROUP;
 }
 
@@ -472,8 +471,8 @@ static void network_add_pacemaker_vips(struct network_join *join)
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		const struct cluster_vip *vip = &cluster->vips[i];
 		char key[ADDRESS_KEY_SIZE];
-		if (address_key(vip->address, key) && !address_key_is_local(key) &&
-		    network_is_verifiable(cluster, vip) && network_is_new(join, vip->address))
+		if (names_routable_key(vip->address, key) && network_is_verifiable(cluster, vip) &&
+		    network_is_new(join, vip->address))
 			network_add_vip(join,
 					(struct network_vip){ .address = vip->address, .vip = i });
 	}
@@ -511,8 +510,7 @@ static void network_add_unowned(struct network_join *join, const struct network_
 		size_t lacking = 0;
 		for (size_t k = 0; k < proxy->bind_count; k++) {
 			char key[ADDRESS_KEY_SIZE];
-			lacking += address_key(proxy->binds[k].address, key) &&
-				   !address_key_is_local(key) &&
+			lacking += names_routable_key(proxy->binds[k].address, key) &&
 				   map_get(&join->holders, key) == MAP_NONE &&
 				   map_get(&join->loopbacks, key) == MAP_NONE;
 		}
@@ -709,8 +707,7 @@ const struct network *network_join(const struct cluster *cluster)
 	network_add_vips(&join);
 	const struct snapshot_source *configured =
 		FIND_BY(snapshot->network, snapshot->network_count, name, NETWORK_PROBES);
-	const struct network_facts *facts =
-		configured == NULL ? NULL : network_current_facts(configured);
+	const struct network_facts *facts = network_current_facts(configured);
 	if (facts != NULL)
 		network_add_configured(&join, facts);
 

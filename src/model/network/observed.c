@@ -79,7 +79,7 @@ const struct network *observed_add_needs(const struct network *network,
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		struct network_endpoint at;
-		if (row->type == HAP_SERVER && row->texts[HAP_ADDR] != NULL &&
+		if (row->type == HAP_SERVER &&
 		    facts_read_endpoint(row->texts[HAP_ADDR], s.arena, &at))
 			observed_add_server(&s, &cluster->proxies[i], &at);
 	}

@@ -111,8 +111,8 @@ bool passive_explains(const struct cluster *c, const struct snapshot_source *sou
 	    !(was_passive || visibility_found_nothing(&source->status)))
 		return false;
 	const size_t node = cluster_source_node(c, source);
-	if (node == CLUSTER_NONE || !pacemaker_node_is_online(c->nodes[node].pcmk) ||
-	    c->nodes[node].pcmk->unclean == TRI_TRUE || !passive_keeps_node(c, source, node))
+	if (node == CLUSTER_NONE || !pacemaker_node_is_working(c->nodes[node].pcmk) ||
+	    !passive_keeps_node(c, source, node))
 		return false;
 	const struct passive_placement placement = passive_find_placement(c, c->nodes[node].name);
 	if (placement.is_here || placement.has_failed_here)
@@ -141,9 +141,7 @@ bool passive_is_active(const struct cluster *c, size_t node)
 
 const char *passive_find_conf_error(const struct cluster *c, const char *name)
 {
-	const struct cluster_node *node = name == NULL ? NULL : cluster_node_find(c, name);
-	const struct network_host *host =
-		node == NULL ? NULL : network_host_of_node(c, (size_t)(node - c->nodes));
+	const struct network_host *host = network_host_of_node(c, map_get(&c->names, name));
 	return host == NULL ? NULL : host->facts->haproxy_error;
 }
 
@@ -155,7 +153,7 @@ static bool passive_may_provide(const struct cluster *c, size_t leaf, size_t hap
 	if (r->pcmk->agent == NULL ||
 	    (profile_agents_find_ocf(r->pcmk->agent)->flags & AGENT_FILESYSTEM) == 0)
 		return false;
-	const char *directory = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "directory");
+	const char *directory = cib_parameter(r->cib, "directory");
 	return directory == NULL || strstr(error, directory) != NULL ||
 	       (r->pcmk->parent >= 0 && r->pcmk->parent == c->resources[haproxy].pcmk->parent);
 }

@@ -21,7 +21,7 @@ static size_t clone_order_find_clone(const struct cluster *c, const char *id)
 		return CLUSTER_NONE;
 	const size_t unit = pcmk_unit(c->pacemaker, named);
 	const enum pcmk_kind kind = c->pacemaker->resources[unit].kind;
-	return kind == PCMK_CLONE || kind == PCMK_BUNDLE ? unit : CLUSTER_NONE;
+	return pacemaker_has_instances(kind) ? unit : CLUSTER_NONE;
 }
 
 static bool clone_order_lacks_instance(const struct pacemaker *pacemaker, size_t clone)

@@ -33,9 +33,7 @@ int64_t placement_clone_min(const struct cluster *cluster, size_t i)
 {
 	const struct cib_resource *clone = cluster->resources[pcmk_unit(cluster->pacemaker, i)].cib;
 	int64_t least;
-	return clone != NULL && num_i64(cib_value(&clone->meta, "clone-min"), 1, INT32_MAX, &least)
-		       ? least
-		       : 0;
+	return num_i64(cib_meta(clone, "clone-min"), 1, INT32_MAX, &least) ? least : 0;
 }
 
 /* Whether an order applies on each node separately: both are clones, the later one is interleaved, and clone-min is not set or the order is
@@ -46,8 +44,8 @@ static bool colocation_is_ordered_by_node(const struct cluster *cluster,
 {
 	const struct pacemaker *pacemaker = cluster->pacemaker;
 	const struct cib_resource *clone = cluster->resources[later].cib;
-	return pacemaker->resources[later].kind == PCMK_CLONE && clone != NULL &&
-	       value_true(cib_value(&clone->meta, "interleave")) &&
+	return pacemaker->resources[later].kind == PCMK_CLONE &&
+	       value_true(cib_meta(clone, "interleave")) &&
 	       pacemaker->resources[pcmk_unit(pacemaker, first)].kind == PCMK_CLONE &&
 	       (constraint->of_set || placement_clone_min(cluster, first) == 0);
 }
@@ -175,13 +173,6 @@ size_t placement_follows_elsewhere(const struct cluster *cluster, size_t resourc
 	return colocation_find_blocker(cluster, resource, node, CONFLICT_ELSEWHERE);
 }
 
-static size_t colocation_outermost(const struct cluster *cluster, size_t i)
-{
-	while (cluster->pacemaker->resources[i].parent >= 0)
-		i = (size_t)cluster->pacemaker->resources[i].parent;
-	return i;
-}
-
 /* Whether an id of a constraint stands for the outermost resource `whole`, or a part of it. */
 static bool colocation_names(const struct cluster *cluster, const char *const *id, size_t whole)
 {
@@ -189,7 +180,7 @@ static bool colocation_names(const struct cluster *cluster, const char *const *i
 	const char *const *ids = *id == NULL ? NULL : cib_expand(&cluster->cib->tags, id, &count);
 	for (size_t i = 0; i < count; i++) {
 		const size_t named = cluster_resource_first(cluster, ids[i]);
-		if (named != CLUSTER_NONE && colocation_outermost(cluster, named) == whole)
+		if (named != CLUSTER_NONE && pacemaker_top(cluster->pacemaker, named) == whole)
 			return true;
 	}
 	return false;
@@ -201,7 +192,7 @@ static bool colocation_has_failed(const struct cluster *cluster, const char *id)
 	const size_t first = id == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, id);
 	if (first == CLUSTER_NONE)
 		return false;
-	const size_t whole = colocation_outermost(cluster, first);
+	const size_t whole = pacemaker_top(cluster->pacemaker, first);
 	const size_t end = pcmk_subtree_end(cluster->pacemaker, whole);
 	for (size_t i = whole; i < end; i++) {
 		if (cluster->pacemaker->resources[i].failed == TRI_TRUE)
@@ -243,7 +234,8 @@ static bool colocation_is_tied_to(const struct cluster *cluster, size_t i, size_
 		for (size_t k = 0;
 		     !constraint->apart && !constraint->order && k < constraint->with_count; k++) {
 			size_t with = cluster_resource_first(cluster, constraint->with[k]);
-			if (with != CLUSTER_NONE && colocation_outermost(cluster, with) == whole)
+			if (with != CLUSTER_NONE &&
+			    pacemaker_top(cluster->pacemaker, with) == whole)
 				return true;
 		}
 	}
@@ -253,8 +245,8 @@ static bool colocation_is_tied_to(const struct cluster *cluster, size_t i, size_
 /* Whether a group or colocation keeps two resources together. */
 static bool colocation_is_kept_with(const struct cluster *cluster, size_t resource, size_t other)
 {
-	size_t whole = colocation_outermost(cluster, resource);
-	size_t other_whole = colocation_outermost(cluster, other);
+	size_t whole = pacemaker_top(cluster->pacemaker, resource);
+	size_t other_whole = pacemaker_top(cluster->pacemaker, other);
 	return whole == other_whole || colocation_is_tied_to(cluster, resource, other_whole) ||
 	       colocation_is_tied_to(cluster, other, whole);
 }
@@ -276,8 +268,7 @@ bool placement_leads_to_haproxy(const struct cluster *cluster, const struct clus
 
 static bool colocation_is_false(const struct cluster_resource *group, const char *name)
 {
-	const char *value = group->cib == NULL ? NULL : cib_value(&group->cib->meta, name);
-	return value != NULL && !value_true(value);
+	return pacemaker_value_is_off(cib_meta(group->cib, name));
 }
 
 /* The previous member in a leaf's group: it starts first and on the same node, unless the group's meta attribute `unless` is false.

@@ -49,7 +49,7 @@ enum locks dlm_state(const struct cluster *cluster, size_t *node)
 
 static bool dlm_is_shared_filesystem(const struct cluster_resource *r)
 {
-	const char *type = r->cib == NULL ? NULL : cib_value(&r->cib->parameters, "fstype");
+	const char *type = cib_parameter(r->cib, "fstype");
 	return type != NULL && profile_agents_has(r->cib->type, AGENT_FILESYSTEM) &&
 	       profile_agents_sharing(type) == SHARING_LOCKS;
 }

@@ -63,7 +63,7 @@ const struct cluster_bar *placement_refusal(const struct cluster *cluster, size_
 	const struct cluster_bar *bar;
 	while ((bar = failures_next_bar(cluster, &up, &next)) != NULL) {
 		if (bar->operation != NULL && same_text(bar->operation->task, "probe") &&
-		    (node == NULL || strcmp(bar->history->node, node) == 0))
+		    same_or_any(node, bar->history->node))
 			return bar;
 	}
 	return NULL;

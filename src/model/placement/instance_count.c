@@ -109,7 +109,7 @@ size_t placement_wanted(const struct cluster *cluster, size_t unit)
 {
 	const struct cib_resource *cib = cluster->resources[unit].cib;
 	size_t leaf = instance_first_leaf(cluster->pacemaker, unit);
-	const char *max = cib == NULL ? NULL : cib_value(&cib->meta, "clone-max");
+	const char *max = cib_meta(cib, "clone-max");
 	size_t wanted = 0;
 	size_t needed;
 	int64_t most;

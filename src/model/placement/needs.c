@@ -20,7 +20,7 @@ static enum pcmk_requirement needs_requirement(const struct question *q)
 	const struct cluster_resource *r = &q->cluster->resources[q->leaf];
 	const struct pcmk_summary *summary = &q->cluster->pacemaker->summary;
 	return pacemaker_requirement_of(&(struct pcmk_requirement_facts){
-		.meta = r->cib == NULL ? NULL : cib_value(&r->cib->meta, "requires"),
+		.meta = cib_meta(r->cib, "requires"),
 		.is_fence_device = pacemaker_is_fence_device(r->pcmk),
 		.is_remote_connection = same_text(r->pcmk->agent, "ocf:pacemaker:remote"),
 		.fencing_enabled = summary->stonith_enabled == TRI_TRUE,

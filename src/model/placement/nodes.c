@@ -63,10 +63,9 @@ bool placement_is_unhealthy(const struct cluster *cluster, const struct pcmk_nod
 	const struct cib *cib = cluster->cib;
 	const struct cib_resource *r =
 		resource == CLUSTER_NONE ? NULL : cluster->resources[resource].cib;
-	if (r != NULL && value_true(cib_value(&r->meta, "allow-unhealthy-nodes")))
+	if (value_true(cib_meta(r, "allow-unhealthy-nodes")))
 		return false;
-	const char *strategy =
-		cib == NULL ? NULL : cib_value(&cib->properties, "node-health-strategy");
+	const char *strategy = cib_property(cib, "node-health-strategy");
 	if (strategy == NULL || strcasecmp(strategy, "migrate-on-red") == 0)
 		return red;
 	if (strcasecmp(strategy, "only-green") == 0)

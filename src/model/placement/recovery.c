@@ -178,9 +178,9 @@ static void recovery_find_split(struct search *s, const struct application *a)
 static bool recovery_has_reported(const struct cluster *cluster, const struct application *a,
 				  const char *node)
 {
-	const struct cluster_node *n = cluster_node_find(cluster, node);
-	for (size_t i = 0; n != NULL && n->pcmk != NULL && i < n->pcmk->attribute_count; i++) {
-		const char *name = n->pcmk->attributes[i].name;
+	const struct pcmk_node *n = cluster_pacemaker_node(cluster, node);
+	for (size_t i = 0; n != NULL && i < n->attribute_count; i++) {
+		const char *name = n->attributes[i].name;
 		size_t len = strlen(a->resource);
 		if (strncmp(name, a->resource, len) == 0 &&
 		    strcmp(name + len, "-last-committed") == 0)

@@ -95,7 +95,7 @@ bool placement_serves(const struct cluster *cluster, size_t resource)
 	size_t end = pcmk_subtree_end(cluster->pacemaker, resource);
 	for (size_t i = resource; i < end; i++) {
 		const struct pcmk_resource *r = &cluster->pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) && !placement_carries(cluster, i))
+		if (pcmk_is_running(r) && !placement_carries(cluster, i))
 			return true;
 	}
 	return false;

@@ -52,7 +52,7 @@ static bool container_events_read_time(const char *line, size_t len, struct aren
 		return clock_parse(text, NULL, at_ms) && *at_ms > 0;
 	int64_t seconds;
 	text = json_member(line, len, "time", arena);
-	if (text == NULL || !num_i64(text, 1, CLOCK_END_MS / 1000, &seconds))
+	if (!num_i64(text, 1, CLOCK_END_MS / 1000, &seconds))
 		return false;
 	*at_ms = seconds * 1000;
 	return true;

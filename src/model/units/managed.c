@@ -10,6 +10,7 @@
 
 #include "base/attr.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/profile.h"
@@ -30,11 +31,6 @@ static const char *managed_unit_type(const struct cluster_resource *r)
 {
 	const char *agent = text_or(r->pcmk->agent, "");
 	return text_has_prefix_of("systemd:|service:|lsb:", agent) ? strchr(agent, ':') + 1 : NULL;
-}
-
-static const char *managed_parameter(const struct cluster_resource *r, const char *name)
-{
-	return r->cib == NULL ? NULL : cib_value(&r->cib->parameters, name);
 }
 
 static bool managed_names_one_of(const char *name, const struct service_words *units)
@@ -65,7 +61,7 @@ static bool managed_unit_starts(const char *type, const char *container)
 {
 	type = profile_names_started_container(type);
 	size_t len = strcspn(type, ".");
-	return (strlen(container) == len && strncmp(type, container, len) == 0) ||
+	return slice_is((struct slice){ type, len }, container) ||
 	       managed_is_of_project(container, type, len);
 }
 
@@ -73,7 +69,7 @@ static bool managed_unit_starts(const char *type, const char *container)
  * are resources of these agents, too. */
 static bool managed_is_container_name(const struct cluster_resource *r, const char *container)
 {
-	const char *name = managed_parameter(r, "name");
+	const char *name = cib_parameter(r->cib, "name");
 	if (name != NULL)
 		return strcmp(name, container) == 0;
 	const char *id = r->pcmk->id;
@@ -89,7 +85,7 @@ static bool managed_agent_starts(const struct cluster_resource *r, const char *t
 {
 	if (profile_agents_has(type, AGENT_DOCKER_CLI))
 		return managed_is_container_name(r, container);
-	const char *path = managed_parameter(r, "dirpath");
+	const char *path = cib_parameter(r->cib, "dirpath");
 	if (!profile_agents_has(type, AGENT_COMPOSE) || path == NULL)
 		return false;
 	/* The project is named after its directory. */
@@ -105,9 +101,9 @@ static bool managed_agent_starts(const struct cluster_resource *r, const char *t
 /* HANA's agents have SID=HN1 and InstanceNumber=03, the others InstanceName=HN1_ASCS03_host. */
 static bool managed_is_sap_instance(const struct cluster_resource *r, const char *unit)
 {
-	const char *sid = managed_parameter(r, "SID");
-	const char *number = managed_parameter(r, "InstanceNumber");
-	const char *instance = managed_parameter(r, "InstanceName");
+	const char *sid = cib_parameter(r->cib, "SID");
+	const char *number = cib_parameter(r->cib, "InstanceNumber");
+	const char *instance = cib_parameter(r->cib, "InstanceName");
 	if (instance != NULL && strlen(instance) > 4) {
 		sid = instance;
 		number = strpbrk(instance + 4, "0123456789");
