@@ -121,7 +121,7 @@ static const struct pcmk_failure *change_cause_find_failure(const struct suspect
 static bool change_cause_mentions(const char *reason, const char *text)
 {
 	/* A shorter text, such as "1", is in any message. */
-	return reason != NULL && text != NULL && strlen(text) >= 3 && strstr(reason, text) != NULL;
+	return text != NULL && strlen(text) >= 3 && text_contains(reason, text);
 }
 
 /* Whether a change can make an operation fail. */
@@ -334,7 +334,7 @@ static bool change_cause_is_about_fencing(const struct problem *p)
 static enum fit change_cause_fit_fencing(const struct suspects *s, const struct old_value *f)
 {
 	const struct cib_resource *device = cib_resource_find(s->cluster->cib, f->owner);
-	if (f->kind != OLD_VALUE_PARAMETER || device == NULL || !cib_is_fencing(device))
+	if (f->kind != OLD_VALUE_PARAMETER || !cib_is_fencing(device))
 		return FIT_NONE;
 	if (s->problem->id == PROBLEM_FENCING_FAILED)
 		return FIT_NAMED;
@@ -675,7 +675,7 @@ static void change_cause_explain(const struct suspects *s)
 		if (!change_cause_is_override(change) && p->id != PROBLEM_HAPROXY_CONF_INVALID)
 			revert_add_step(&reverts, s->cluster, change, causes->arena);
 	}
-	if (p->change != NULL && p->reason != NULL && p->reason->kind == REASON_UNKNOWN)
+	if (p->change != NULL && reason_kind_of(p->reason) == REASON_UNKNOWN)
 		p->reason = NULL;
 	change_cause_put_first(causes, p, &reverts);
 	vec_done(&changes);

@@ -93,7 +93,7 @@ static const char *change_text_setting(const struct old_value *f, const char *su
 		return arena_printf(arena, "%s of %s/%s", name, f->owner, f->part);
 	if (f->kind == OLD_VALUE_OPERATION)
 		name = arena_printf(arena, "%s %s", f->part, name);
-	if (f->owner == NULL || same_text(f->owner, subject))
+	if (same_or_any(f->owner, subject))
 		return name;
 	return arena_printf(arena, "%s of %s", name, f->owner);
 }

@@ -58,12 +58,16 @@ static const char *daemon_list_key(const struct network_daemon *daemon, struct a
 	return arena_printf(arena, "%s %s", name, daemon->configs.items[0]);
 }
 
+static bool daemon_list_has_all_sockets(const struct link_host *host)
+{
+	return host != NULL && host->facts != NULL && host->facts->has_all_sockets;
+}
+
 /* `host` and `daemon` may be NULL. */
 static void daemon_list_add(struct daemon_list_search *s, const struct link_host *host,
 			    const struct network_daemon *daemon, struct daemon_list_member member)
 {
-	if (host == NULL || host->facts == NULL || !host->facts->has_all_sockets ||
-	    s->daemon_list.members.count == MEMBERS_MAX)
+	if (!daemon_list_has_all_sockets(host) || s->daemon_list.members.count == MEMBERS_MAX)
 		return;
 	if (daemon != NULL)
 		member.daemon = *daemon;
@@ -108,8 +112,7 @@ static void daemon_list_add_link(struct daemon_list_search *s, const struct serv
 	member.is_down = member.is_down || link->owner == NULL || links_is_missing(link->listener);
 	if (link->owner != NULL)
 		daemon_list_add(s, link->host, link->owner->daemon, member);
-	else if (link->host != NULL && link->host->facts != NULL &&
-		 link->host->facts->has_all_sockets)
+	else if (daemon_list_has_all_sockets(link->host))
 		daemon_list_add(s, link->host, daemon_list_find_retired(s, link->host, &member),
 				member);
 }
@@ -385,8 +388,8 @@ static void daemon_list_add_offline_stack(struct daemon_list_search *s, const ch
 					  struct daemon_list_member member)
 {
 	const struct snapshot *snapshot = s->cluster->snapshot;
-	const struct cluster_node *node = cluster_node_find(s->cluster, name);
-	if (node == NULL || node->pcmk == NULL || node->pcmk->unclean == TRI_TRUE)
+	const struct pcmk_node *node = cluster_pacemaker_node(s->cluster, name);
+	if (node == NULL || node->unclean == TRI_TRUE)
 		return;
 	for (size_t i = 0; i < snapshot->network_count; i++) {
 		const struct snapshot_source *source = &snapshot->network[i];
@@ -395,7 +398,7 @@ static void daemon_list_add_offline_stack(struct daemon_list_search *s, const ch
 		const struct link_host host = { .name = name,
 						.facts = source->section->data.network };
 		member.login = source->host;
-		if (host.facts->host != NULL && host_is_same(host.facts->host, name))
+		if (host_is_same(host.facts->host, name))
 			daemon_list_add_stack(s, &host, member);
 	}
 }

@@ -49,8 +49,7 @@ struct failure_index causes_index_failures(const struct cluster *c, struct arena
 
 static bool evidence_query_can_explain(const struct pcmk_failure *f, const struct problem *p)
 {
-	if (f->node == NULL || f->last_change.ms <= 0 ||
-	    (p->about.node != NULL && !same_text(p->about.node, f->node)))
+	if (f->node == NULL || f->last_change.ms <= 0 || !same_or_any(p->about.node, f->node))
 		return false;
 	/* Only a failed start keeps a resource stopped, or matters after its recovery. */
 	return (p->id != PROBLEM_RESOURCE_STOPPED && p->id != PROBLEM_FAILED_ACTION_OLD) ||
@@ -112,15 +111,13 @@ static void evidence_query_add_logs(const struct cluster *c, size_t resource, co
 {
 	const char *agent = text_or(c->resources[resource].pcmk->agent, "");
 	const struct cib_resource *cib = c->resources[resource].cib;
-	const struct cib_pairs *parameters =
-		cib == NULL ? &(struct cib_pairs){ 0 } : &cib->parameters;
-	const char *log = text_or(cib_value(parameters, "log"), cib_value(parameters, "logfile"));
+	const char *log = text_or(cib_parameter(cib, "log"), cib_parameter(cib, "logfile"));
 	const char *type = strrchr(agent, ':');
 	service_query_append(question, "unit", evidence_query_find_resource_unit(agent, arena));
 	if (text_has_prefix(agent, "stonith:"))
 		service_query_append(question, "fence-agent", type + 1);
 	if (text_has_prefix(agent, "ocf:") && text_is_choice("podman|docker", type + 1)) {
-		const char *name = text_or(cib_value(parameters, "name"), id);
+		const char *name = text_or(cib_parameter(cib, "name"), id);
 		service_query_append(question, "container", unit_name_is_valid(name) ? name : NULL);
 		service_query_append(question, "engine", type + 1);
 	}
@@ -258,8 +255,7 @@ static bool evidence_query_for_probe(const struct cluster *c, const struct probl
 	    FIND_BY(c->services, c->service_count, backend, probe->service) != NULL)
 		return false;
 	const struct network_endpoint to = network_url_endpoint(probe->url, arena);
-	const struct cluster_vip *vip =
-		to.address == NULL ? NULL : FIND_BY(c->vips, c->vip_count, address, to.address);
+	const struct cluster_vip *vip = FIND_BY(c->vips, c->vip_count, address, to.address);
 	if (vip == NULL || vip->node == CLUSTER_NONE)
 		return false;
 	const char *key = arena_printf(arena, strchr(to.address, ':') == NULL ? "%s:%d" : "[%s]:%d",

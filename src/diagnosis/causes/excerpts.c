@@ -53,10 +53,9 @@ static bool excerpts_may_respond(const struct cluster *c, const char *name)
 {
 	if (name == NULL)
 		return true;
-	const struct cluster_node *node = cluster_node_find(c, name);
+	const struct pcmk_node *node = cluster_pacemaker_node(c, name);
 	const struct liveness liveness = liveness_of(c, name);
-	const bool is_offline =
-		node != NULL && node->pcmk != NULL && node->pcmk->online != TRI_TRUE;
+	const bool is_offline = node != NULL && node->online != TRI_TRUE;
 	return !liveness.is_unreachable && (!is_offline || liveness.witness != WITNESS_NONE);
 }
 

@@ -95,9 +95,7 @@ static bool mentions_is_other_proxy(const struct cluster *c, const struct proble
 
 static size_t mentions_find_top(const struct cluster *c, size_t resource)
 {
-	while (resource != CLUSTER_NONE && c->pacemaker->resources[resource].parent >= 0)
-		resource = (size_t)c->pacemaker->resources[resource].parent;
-	return resource;
+	return resource == CLUSTER_NONE ? CLUSTER_NONE : pacemaker_top(c->pacemaker, resource);
 }
 
 /* The resource in "db_start_0" or "for db on node1", or CLUSTER_NONE. Elsewhere, its name may be an
@@ -119,7 +117,7 @@ static enum mentions_whose mentions_judge_resource(const struct cluster *c, cons
 						   size_t resource)
 {
 	const struct entity *entity;
-	if (text_has_prefix(text_or(c->resources[resource].pcmk->agent, ""), "stonith:"))
+	if (pacemaker_is_fence_device(c->resources[resource].pcmk))
 		return MENTIONS_NONE;
 	for (size_t i = 0; (entity = problem_entity(p, i)) != NULL; i++) {
 		const size_t own = cluster_resource_first(c, subject_resource(entity));

@@ -23,7 +23,7 @@ static bool revert_restarts(const struct cluster *cluster, const char *id)
 	const size_t end = pcmk_subtree_end(pacemaker, unit);
 	for (size_t i = unit; i < end; i++) {
 		const struct pcmk_resource *r = &pacemaker->resources[i];
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) && r->failed != TRI_TRUE)
+		if (pcmk_is_running(r) && r->failed != TRI_TRUE)
 			return true;
 	}
 	return false;

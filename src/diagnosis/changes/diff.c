@@ -192,7 +192,7 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	const char *target = diff_name(f->target);
 	const char *action = diff_name(f->action);
 	const char *by = text_or(f->delegate, f->origin);
-	const char *why = !text_is_empty(f->exit_reason) ? f->exit_reason : NULL;
+	const char *why = text_if_empty(f->exit_reason, NULL);
 	bool done = pacemaker_fencing_is_down(f);
 	if (f->outcome == PCMK_FENCING_UNFENCED) {
 		event_list_add(d->out, EVENT_FENCING, SEVERITY_INFO, target, "%s was unfenced",
@@ -207,8 +207,8 @@ static void add_fencing(struct diff *d, const struct pcmk_fencing *f)
 	}
 	struct statement said =
 		change_statement(done ? TIMELINE_FENCED : TIMELINE_FENCING_FAILED, target);
-	said.reason = arena_printf(d->arena, "%s%s%s%s%s", action, by == NULL ? "" : " by ",
-				   text_or(by, ""), why == NULL ? "" : ": ", text_or(why, ""));
+	said.reason = arena_printf(d->arena, "%s%s%s", action, arena_prefixed(d->arena, " by ", by),
+				   arena_prefixed(d->arena, ": ", why));
 	event_add_statement(d->out, EVENT_FENCING, done ? SEVERITY_WARNING : SEVERITY_CRITICAL,
 			    target, &said);
 }

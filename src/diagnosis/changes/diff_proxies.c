@@ -216,7 +216,7 @@ static bool diff_proxies_compare_role(struct diff *d, struct diff_instance *in, 
 
 static bool diff_proxies_is_planned(const struct hap_row *row)
 {
-	return row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN;
+	return haproxy_is_maint_or_drain(row);
 }
 
 static void diff_proxies_compare_row(struct diff *d, const struct diff_instance *in, size_t i)

@@ -14,15 +14,10 @@ static const char *id_of(const struct pcmk_resource *r)
 	return diff_name(r->id);
 }
 
-static const char *place_of(const struct pcmk_resource *r)
-{
-	return r->node_count > 0 ? r->nodes[0] : NULL;
-}
-
 /* "ID", and for an instance of an anonymous clone "ID@NODE": its key ends so. */
 static const char *subject_of(struct diff *d, const struct cluster_resource *r)
 {
-	const char *place = place_of(r->pcmk);
+	const char *place = pacemaker_first_node(r->pcmk);
 	if (place == NULL || !r->is_keyed_by_node)
 		return id_of(r->pcmk);
 	return arena_printf(d->arena, "%s@%s", id_of(r->pcmk), place);
@@ -90,7 +85,8 @@ static void tell_started(struct diff *d, const struct cluster_resource *r)
 {
 	bool promoted = change_is_promoted(r->pcmk) == TRI_TRUE;
 	if (diff_room(d))
-		tell(d, r, promoted ? TIMELINE_PROMOTE : TIMELINE_START, place_of(r->pcmk));
+		tell(d, r, promoted ? TIMELINE_PROMOTE : TIMELINE_START,
+		     pacemaker_first_node(r->pcmk));
 }
 
 /* What goes down with its node does not flap; the node may. */
@@ -103,7 +99,7 @@ static bool diff_resources_has_host(const struct diff *d, const char *place)
 static void tell_stopped(struct diff *d, const struct cluster_resource *before,
 			 const struct pcmk_resource *now)
 {
-	const char *place = place_of(before->pcmk);
+	const char *place = pacemaker_first_node(before->pcmk);
 	bool meant = (now != NULL && pcmk_is_disabled(now)) || !diff_resources_has_host(d, place) ||
 		     d->now->pacemaker->summary.stop_all_resources == TRI_TRUE;
 	struct event *event = diff_room(d) ? tell(d, before, TIMELINE_STOP, place) : NULL;
@@ -132,14 +128,14 @@ static void diff_resources_add_move(struct diff *d, const struct cluster_resourc
 {
 	if (!diff_room(d))
 		return;
-	struct event *event =
-		diff_resources_add(d, EVENT_STARTED, SEVERITY_INFO, now,
-				   &(struct statement){ .name = id_of(now->pcmk),
-							.state = "moved",
-							.from = from,
-							.location = place_of(now->pcmk) });
+	struct event *event = diff_resources_add(
+		d, EVENT_STARTED, SEVERITY_INFO, now,
+		&(struct statement){ .name = id_of(now->pcmk),
+				     .state = "moved",
+				     .from = from,
+				     .location = pacemaker_first_node(now->pcmk) });
 	event->change = true;
-	event_set_location(event, place_of(now->pcmk));
+	event_set_location(event, pacemaker_first_node(now->pcmk));
 }
 
 /* Reports the result of a resource's operations instead of each one: a stop includes its demotion, and a stop with a start is a move.
@@ -149,8 +145,8 @@ static bool diff_resources_add_placement(struct diff *d, const struct cluster_re
 {
 	const struct pcmk_resource *was = before->pcmk;
 	const struct pcmk_resource *is = now->pcmk;
-	const struct placement_change from = compare_placement(was, is, place_of(was));
-	const struct placement_change to = compare_placement(was, is, place_of(is));
+	const struct placement_change from = compare_placement(was, is, pacemaker_first_node(was));
+	const struct placement_change to = compare_placement(was, is, pacemaker_first_node(is));
 	if (!change_is_running(was)) {
 		if (to.started)
 			tell_started(d, now);
@@ -171,18 +167,18 @@ static bool diff_resources_add_placement(struct diff *d, const struct cluster_re
 	}
 	const bool moved = from.stopped && is->node_count == 1;
 	if (moved && was->node_count == 1)
-		diff_resources_add_move(d, now, place_of(was));
+		diff_resources_add_move(d, now, pacemaker_first_node(was));
 	if (to.promoted && change_is_promoted(was) == TRI_FALSE && diff_room(d))
-		tell(d, now, TIMELINE_PROMOTE, place_of(is));
+		tell(d, now, TIMELINE_PROMOTE, pacemaker_first_node(is));
 	if (from.demoted && change_is_promoted(is) == TRI_FALSE && diff_room(d))
-		tell(d, now, TIMELINE_DEMOTE, place_of(is));
+		tell(d, now, TIMELINE_DEMOTE, pacemaker_first_node(is));
 	return moved;
 }
 
 static void tell_failed(struct diff *d, const struct cluster_resource *now)
 {
 	const char *id = id_of(now->pcmk);
-	const char *place = place_of(now->pcmk);
+	const char *place = pacemaker_first_node(now->pcmk);
 	if (diff_failure_told(d, id, place) || !diff_room(d))
 		return;
 	diff_resources_add(
@@ -219,9 +215,9 @@ static void tell_unit(struct diff *d, const struct pcmk_resource *r, enum verb v
 /* Maintenance, of the cluster or a node, takes the hands off everything, and is told itself. */
 static bool in_maintenance(const struct cluster *cluster, const struct pcmk_resource *r)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, place_of(r));
+	const struct pcmk_node *node = cluster_pacemaker_node(cluster, pacemaker_first_node(r));
 	return cluster->pacemaker->summary.maintenance_mode == TRI_TRUE ||
-	       (node != NULL && node->pcmk != NULL && node->pcmk->maintenance == TRI_TRUE);
+	       (node != NULL && node->maintenance == TRI_TRUE);
 }
 
 /* Whether the start or stop of a replica's part goes without saying: that of a connection always
@@ -268,7 +264,8 @@ static void diff_resources_add_changes(struct diff *d, const struct cluster_reso
 		has_new_node = diff_resources_add_placement(d, before, now);
 	/* A recovery goes from FAILED to Stopped, and to FAILED again while the start is pending. */
 	if (change.failed == TRI_TRUE &&
-	    (change_is_running(was) || !diff_failures_is_unchanged(d, id_of(is), place_of(is))))
+	    (change_is_running(was) ||
+	     !diff_failures_is_unchanged(d, id_of(is), pacemaker_first_node(is))))
 		tell_failed(d, now);
 	else if (change.failed == TRI_FALSE && !has_new_node && change_is_running(is) &&
 		 diff_room(d))
@@ -276,7 +273,7 @@ static void diff_resources_add_changes(struct diff *d, const struct cluster_reso
 				   &(struct statement){ .name = id_of(is),
 							.verb = VERB_WORKS,
 							.state = "again",
-							.location = place_of(is) })
+							.location = pacemaker_first_node(is) })
 			->change = true;
 	if (change.blocked != TRI_UNKNOWN)
 		tell_unit(d, is, VERB_NONE,

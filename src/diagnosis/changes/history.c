@@ -703,8 +703,7 @@ const struct history_row *history_proxy(const struct history *history,
 struct served_proxy history_served_proxy(const struct history *history,
 					 const struct cluster *cluster, size_t index)
 {
-	const struct history_row *row =
-		history == NULL ? NULL : history_proxy(history, cluster, index);
+	const struct history_row *row = history_proxy(history, cluster, index);
 	struct served_proxy served = {
 		.proxy = &cluster->proxies[index],
 		.servers = requests_count_servers(&cluster->proxies[index], index),

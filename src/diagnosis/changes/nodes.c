@@ -107,7 +107,7 @@ static void nodes_read_state(struct history_node *node, const struct pcmk_node *
 	if (now->unclean == TRI_TRUE) {
 		nodes_note_fatal(node, cluster, fenced);
 		node->left = HISTORY_LOST;
-	} else if (now->online == TRI_TRUE && now->pending != TRI_TRUE) {
+	} else if (pacemaker_node_has_joined(now)) {
 		bool back = node->left != HISTORY_UNSEEN && node->left != HISTORY_HERE;
 		node->left = HISTORY_HERE;
 		node->fenced_ms = back ? fenced : cluster_outlived_ms(cluster, node->name);
@@ -252,11 +252,11 @@ int64_t nodes_changed_ms(const struct history_nodes *nodes, const char *name)
 /* Whether a node's last fencing is the first after this time, and no other is due. */
 static bool nodes_was_fenced_after(const struct cluster *cluster, const char *name, int64_t at_ms)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, name);
+	const struct pcmk_node *node = cluster_pacemaker_node(cluster, name);
 	const int64_t fenced_ms = pcmk_fenced_ms(cluster->pacemaker, name, INT64_MAX);
 	at_ms -= CLOCK_SECOND_MS; /* the fencing history may have whole seconds */
-	return node != NULL && node->pcmk != NULL && node->pcmk->unclean != TRI_TRUE &&
-	       fenced_ms >= at_ms && fenced_ms - at_ms <= FENCING_MS &&
+	return node != NULL && node->unclean != TRI_TRUE && fenced_ms >= at_ms &&
+	       fenced_ms - at_ms <= FENCING_MS &&
 	       pcmk_fenced_ms(cluster->pacemaker, name, fenced_ms - 1) < at_ms;
 }
 

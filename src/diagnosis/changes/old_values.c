@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 #include "model/cluster.h"
@@ -273,8 +274,8 @@ static bool old_values_is_operation(const struct cib_operation *op, const char *
 {
 	const size_t len = strcspn(selector, ":");
 	const int64_t interval_ms = selector[len] == ':' ? value_ms(selector + len + 1, 0) : 0;
-	return op->name != NULL && strlen(op->name) == len &&
-	       memcmp(op->name, selector, len) == 0 && value_ms(op->interval, 0) == interval_ms;
+	return op->name != NULL && slice_is((struct slice){ selector, len }, op->name) &&
+	       value_ms(op->interval, 0) == interval_ms;
 }
 
 static const struct cib_pairs *old_values_operation_pairs(const struct cib_resource *r,
@@ -341,7 +342,7 @@ static void old_values_compare_resources(const struct comparison *c)
 				      same_text(c->older->resources[i].id, is->id);
 		const struct cib_resource *was =
 			is_there ? &c->older->resources[i] : cib_resource_find(c->older, is->id);
-		if (was == NULL || is->id == NULL)
+		if (was == NULL)
 			continue;
 		old_values_compare_pairs(
 			c, (struct old_value){ .kind = OLD_VALUE_PARAMETER, .owner = is->id },
@@ -408,10 +409,9 @@ static const char *old_values_author(const struct cib *older, const struct cib *
 	const char *node = newer->update_origin;
 	if (newer->update_user == NULL || pcmk_is_own_change(newer->update_user, tool))
 		return NULL;
-	return arena_printf(arena, "%s%s%s%s%s%s",
-			    newer->epoch - older->epoch > 1 ? "possibly " : "", newer->update_user,
-			    tool == NULL ? "" : " via ", text_or(tool, ""),
-			    node == NULL ? "" : " on ", text_or(node, ""));
+	return arena_printf(arena, "%s%s%s%s", newer->epoch - older->epoch > 1 ? "possibly " : "",
+			    newer->update_user, arena_prefixed(arena, " via ", tool),
+			    arena_prefixed(arena, " on ", node));
 }
 
 static void old_values_compare_cibs(struct comparison c)

@@ -15,8 +15,7 @@ static const struct history_row *unstable_row(const struct history *history,
 					      const struct cluster *cluster, size_t row)
 {
 	static const struct history_row unread;
-	const struct history_row *kept =
-		history == NULL ? NULL : history_proxy(history, cluster, row);
+	const struct history_row *kept = history_proxy(history, cluster, row);
 	return kept == NULL ? &unread : kept;
 }
 

@@ -68,7 +68,7 @@ static struct child *depends_child(struct walk *w, struct vec *children, size_t 
 static void depends_add_members(struct walk *w, const struct cib_resource *r, struct vec *children)
 {
 	const struct cib *cib = w->cib;
-	const struct cib_resource *group = r->parent < 0 ? NULL : &cib->resources[r->parent];
+	const struct cib_resource *group = cib_parent(cib, r);
 	if (group == NULL || group->kind != CIB_GROUP ||
 	    (value_tri(cib_own_value(&group->meta, "ordered")) == TRI_FALSE &&
 	     value_tri(cib_value(&group->meta, "collocated")) == TRI_FALSE))

@@ -77,7 +77,7 @@ static const char *listing_origin(const struct writer *w, const struct effective
 	if (v->rule != NULL)
 		bytes_join(&text, " ", "if %s", phrase_rule(v->rule, w->c.arena));
 	if (v->applies == TRI_FALSE)
-		bytes_printf(&text, "%snot in effect", text.len == 0 ? "" : ", ");
+		bytes_join(&text, ", ", "not in effect");
 	return text.len == 0 ? NULL : arena_take(w->c.arena, &text);
 }
 

@@ -189,7 +189,7 @@ static bool selection_check_name(const struct cib *cib, const char *name, struct
 bool selection_make(struct selection *out, const struct cib *cib, const char *name,
 		    struct arena *arena, struct error *err)
 {
-	size_t resource = name == NULL ? MAP_NONE : name_find_instance(&cib->resource_ids, name);
+	size_t resource = name_find_instance(&cib->resource_ids, name);
 	if (name != NULL && resource == MAP_NONE && !selection_check_name(cib, name, arena, err))
 		return false;
 	*out = (struct selection){

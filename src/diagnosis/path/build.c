@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/mem.h"
 #include "base/slices.h"
+#include "base/text.h"
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/callers.h"
 #include "diagnosis/path/vip_uses.h"
@@ -98,7 +99,7 @@ static bool build_bound_key(const struct hap_row *row, char key[static ADDRESS_K
 {
 	char host[NAMES_MAX];
 	return address_host(row->texts[HAP_ADDR], host, sizeof(host)) &&
-	       strcmp(host, "0.0.0.0") != 0 && strcmp(host, "::") != 0 && address_key(host, key);
+	       !text_is_choice("0.0.0.0|::", host) && address_key(host, key);
 }
 
 /* The row behind a frontend's listeners, which follow it. */

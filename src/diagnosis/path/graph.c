@@ -336,8 +336,7 @@ uint32_t path_service(const struct path *path, const char *name)
 bool path_is_failing(const struct path *path, size_t row)
 {
 	const uint32_t server = path_server(path, row);
-	return server != PATH_NONE && path_hop(path, server)->state == HOP_DOWN &&
-	       hap_gets_clients(path->cluster->proxies[row].row);
+	return path_is_down(path, server) && hap_gets_clients(path->cluster->proxies[row].row);
 }
 
 uint32_t path_needed(const struct path *path, uint32_t hop, enum hop_kind kind)

@@ -201,10 +201,10 @@ static bool path_haproxy_may_run(const struct path_builder *b, size_t node)
 {
 	const struct cluster *c = b->cluster;
 	const struct pcmk_node *pcmk = node == CLUSTER_NONE ? NULL : c->nodes[node].pcmk;
-	if (!pacemaker_node_is_online(pcmk) || pcmk->unclean == TRI_TRUE)
+	if (!pacemaker_node_is_working(pcmk))
 		return false;
 	const struct network_host *host = network_host_of_node(c, node);
-	if (host != NULL && network_is_haproxy_down(host))
+	if (network_is_haproxy_down(host))
 		return false;
 	if (b->pacemaker == NULL || c->balancer_count == 0)
 		return true;

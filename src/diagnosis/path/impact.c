@@ -92,8 +92,7 @@ struct names path_impact_down_entries(const struct path *path, struct arena *are
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		PATH_FOREACH_LINK (route, path, *service) {
 			const uint32_t vip = path_needed(path, route->to, HOP_VIP);
-			if (vip != PATH_NONE && path_hop(path, vip)->state == HOP_DOWN &&
-			    map_add(&seen, path_hop(path, vip)->name, 0))
+			if (path_is_down(path, vip) && map_add(&seen, path_hop(path, vip)->name, 0))
 				path_impact_add_name(arena, &down, path_hop(path, vip)->name);
 		}
 	}
@@ -124,7 +123,7 @@ enum reach path_impact_reach(const struct path *path, uint32_t service,
 	if (path_hop(path, hop->root)->fault == FAULT_FULL && hop->state == HOP_DOWN)
 		return path_failed_need(path, service) == PATH_NONE ? REACH_FULL : REACH_WELL;
 	if (path_impact_find_break(path, service) != PATH_NONE)
-		return hop->state == HOP_DOWN && !hop->probable ? REACH_NONE : REACH_UNSURE;
+		return path_is_surely_down(hop) ? REACH_NONE : REACH_UNSURE;
 	/* If no VIP is known to lead to a HAProxy on a node, any may. */
 	if (down_vips->count > 0 && path_needed(path, route, HOP_VIP) == PATH_NONE &&
 	    path_hop(path, route)->node != PATH_NONE)
@@ -177,8 +176,7 @@ struct impact path_impact_of_needs(const struct path *path, struct arena *arena)
 	bool is_counted = false;
 	VEC_FOREACH (const uint32_t, service, &path->services) {
 		const uint32_t need = path_failed_need(path, *service);
-		if (need == PATH_NONE || path_hop(path, need)->state != HOP_DOWN ||
-		    (first != PATH_NONE && need != first) ||
+		if (!path_is_down(path, need) || (first != PATH_NONE && need != first) ||
 		    path_impact_is_duplicate(path, *service))
 			continue;
 		first = need;
@@ -318,7 +316,7 @@ static bool path_impact_has_failed_haproxy(const struct snapshot *snapshot)
 bool path_impact_is_outage(const struct path *path, uint32_t index)
 {
 	const struct hop *hop = path_hop(path, index);
-	if (hop->state != HOP_DOWN || hop->probable || hop->is_quiet)
+	if (!path_is_surely_down(hop) || hop->is_quiet)
 		return false;
 	if (hop->kind == HOP_VIP)
 		return path->cluster->instance_count == 0 &&

@@ -101,7 +101,7 @@ static bool listeners_is_server(const struct path_builder *b, uint32_t index,
 	if (hop->kind != HOP_SERVER || hop->node == PATH_NONE || hop->node != host->node)
 		return false;
 	const char *address = b->cluster->proxies[hop->at].row->texts[HAP_ADDR];
-	return address != NULL && facts_read_endpoint(address, b->scratch, &server) &&
+	return facts_read_endpoint(address, b->scratch, &server) &&
 	       facts_accepts(at, server.address, server.port);
 }
 

@@ -17,9 +17,7 @@ static const char *misplaced_whole(const struct cluster *c, size_t resource)
 {
 	if (resource == CLUSTER_NONE)
 		return NULL;
-	while (c->pacemaker->resources[resource].parent >= 0)
-		resource = (size_t)c->pacemaker->resources[resource].parent;
-	return c->pacemaker->resources[resource].id;
+	return c->pacemaker->resources[pacemaker_top(c->pacemaker, resource)].id;
 }
 
 /* If a constraint names one of `balancers`, maps all that it names to its index. */

@@ -35,8 +35,7 @@ bool path_is_stray(const struct path *path, uint32_t hop)
 	if (hop == PATH_NONE || path_hop(path, hop)->kind != HOP_VIP ||
 	    path_hop(path, hop)->state == HOP_DOWN)
 		return false;
-	const uint32_t resource = path_needed(path, hop, HOP_RESOURCE);
-	return resource != PATH_NONE && path_hop(path, resource)->state == HOP_DOWN;
+	return path_is_down(path, path_needed(path, hop, HOP_RESOURCE));
 }
 
 static bool needs_is_http(const struct path *path, uint32_t service)

@@ -15,11 +15,11 @@ static bool resource_health_is_lost(const struct cluster *c, size_t leaf, const 
 {
 	if (c->resources[leaf].is_lost)
 		return true;
-	const struct cluster_node *guest =
-		c->resources[leaf].last_known ? cluster_node_find(c, node) : NULL;
-	if (guest == NULL || guest->pcmk == NULL || guest->pcmk->container == NULL)
+	const struct pcmk_node *guest =
+		c->resources[leaf].last_known ? cluster_pacemaker_node(c, node) : NULL;
+	if (guest == NULL)
 		return false;
-	const size_t container = cluster_resource_first(c, guest->pcmk->container);
+	const size_t container = cluster_resource_first(c, guest->container);
 	return container != CLUSTER_NONE && !pcmk_is_running(&c->pacemaker->resources[container]);
 }
 
@@ -29,7 +29,7 @@ static void resource_health_add(struct resource_health *all, const struct cluste
 	all->count++;
 	if (!pcmk_is_running(r))
 		return;
-	const char *node = r->node_count == 0 ? NULL : r->nodes[0];
+	const char *node = pacemaker_first_node(r);
 	const char *host = bundle_host(c, node);
 	bool works = false;
 	if (r->failed == TRI_TRUE && r->failure_ignored != TRI_TRUE) {

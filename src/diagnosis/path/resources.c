@@ -441,9 +441,7 @@ void path_add_direct_service(struct path_builder *b, size_t vip)
 	const size_t resource = b->cluster->vips[vip].resource;
 	if (resource == CLUSTER_NONE || b->pacemaker == NULL)
 		return;
-	size_t whole = resource;
-	while (b->pacemaker->resources[whole].parent >= 0)
-		whole = (size_t)b->pacemaker->resources[whole].parent;
+	const size_t whole = pacemaker_top(b->pacemaker, resource);
 	/* A group with several VIPs is one service that needs them all. A backend of its name is in front of it. */
 	const char *name = b->pacemaker->resources[whole].id;
 	const uint32_t known = path_service(b->path, name);

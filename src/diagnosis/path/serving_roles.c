@@ -52,7 +52,7 @@ static bool serving_roles_may_replicate(const struct serving_role *copy,
 	if (report->role == DATASTORE_MEMBER)
 		return source->datastore.report->role == DATASTORE_MEMBER;
 	return report->role == DATASTORE_REPLICA &&
-	       (report->upstream == NULL || !address_key(report->upstream, key) ||
+	       (!address_key(report->upstream, key) ||
 		facts_has_address(&source->datastore.host->facts->addresses, report->upstream));
 }
 

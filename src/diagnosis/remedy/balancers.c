@@ -69,7 +69,7 @@ void remedy_for_source(struct remedy_finder *f)
 	if (source == NULL || source->section_kind != SECTION_HAPROXY || f->problem->is_barred)
 		return;
 	const struct network_host *host = network_find_host(c, source->instance);
-	if (host != NULL && network_is_haproxy_down(host))
+	if (network_is_haproxy_down(host))
 		balancers_put_haproxy_restart(f, host);
 	else if (host == NULL && source->host != NULL && f->problem->cause == PROBLEM_NO_CAUSE &&
 		 liveness_of(c, host_name(source->host)).is_unreachable)
@@ -377,7 +377,7 @@ void remedy_for_repeated_stops(struct remedy_finder *f)
 	const struct problem *p = f->problem;
 	if (p->about.kind == ENTITY_HAPROXY) {
 		const struct network_host *host = network_find_host(f->cluster, p->about.name);
-		if (host != NULL && network_is_haproxy_down(host))
+		if (network_is_haproxy_down(host))
 			balancers_put_haproxy_restart(f, host);
 		else if (host != NULL)
 			balancers_put_interference(f, host, EDIT_HAPROXY);

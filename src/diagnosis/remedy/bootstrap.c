@@ -38,8 +38,7 @@ static struct members bootstrap_list_servers(const struct remedy_finder *f,
 		if (hap_gets_clients(server->row) ||
 		    (unit != NULL && unit->found == SERVICE_LISTENS))
 			return (struct members){ .count = 0 };
-		const char *node = server->node == CLUSTER_NONE ? server->row->name
-								: c->nodes[server->node].name;
+		const char *node = text_or(cluster_node_name(c, server->node), server->row->name);
 		all.items[all.count++] = (struct member){ node, unit, server };
 	}
 	return all;

@@ -331,7 +331,7 @@ static struct remedy_step daemon_fixes_command(const struct daemon_fault *a,
 static bool daemon_fixes_fits(const struct daemon_fault *a, const struct daemon_fix *fix)
 {
 	if (fix->reason != a->kind->reason ||
-	    (fix->profile != NULL && !same_text(fix->profile, a->datastore.report->profile)))
+	    !same_or_any(fix->profile, a->datastore.report->profile))
 		return false;
 	if (fix->form == DAEMON_FIX_END_SESSION)
 		return a->condition->session > 0;

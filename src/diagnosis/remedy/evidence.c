@@ -28,7 +28,7 @@ enum server_sign { SIGN_NONE, SIGN_ERRORS, SIGN_DELAY };
 
 bool evidence_points_to_peer(const struct reason *reason)
 {
-	return reason != NULL && reason->kind == REASON_ERROR &&
+	return reason_kind_of(reason) == REASON_ERROR &&
 	       error_text_is_failed_connection(reason->log_line);
 }
 
@@ -45,7 +45,7 @@ static enum fault_site evidence_site(const struct reason *reason)
 	};
 	if (evidence_points_to_peer(reason))
 		return SITE_NETWORK;
-	return reason == NULL ? SITE_UNKNOWN : sites[reason->kind];
+	return sites[reason_kind_of(reason)];
 }
 
 static enum server_sign evidence_sign(const struct problem *p)
@@ -112,7 +112,7 @@ static bool evidence_shares_failures(const struct remedy_finder *f, const struct
 static bool evidence_may_restart_help(const struct reason *reason)
 {
 	const enum fault_site site = evidence_site(reason);
-	if (site == SITE_PROGRAM && reason->kind == REASON_ERROR)
+	if (site == SITE_PROGRAM && reason_kind_of(reason) == REASON_ERROR)
 		return !error_text_outlasts_restart(reason->log_line);
 	return site == SITE_UNKNOWN || site == SITE_PROGRAM;
 }
@@ -193,8 +193,7 @@ const struct node_service *evidence_find_unit(const struct remedy_finder *f,
 		return service_behind(f->cluster, step->server);
 	if (reason == NULL || reason->unit == NULL || !same_text(reason->node, step->node))
 		return NULL;
-	return step->unit == NULL || same_text(step->unit, reason->unit->unit) ? reason->unit
-									       : NULL;
+	return same_or_any(step->unit, reason->unit->unit) ? reason->unit : NULL;
 }
 
 static void evidence_check_start(struct remedy_finder *f, struct remedy_step *step)
@@ -234,8 +233,7 @@ static void evidence_check_request(struct problem *p)
 
 static bool evidence_blames_file(const struct reason *reason)
 {
-	return reason != NULL && reason->kind == REASON_ERROR &&
-	       error_text_may_be_stale(reason->log_line);
+	return reason_kind_of(reason) == REASON_ERROR && error_text_may_be_stale(reason->log_line);
 }
 
 /* Whether a step restarts a running program, which helps only once its files are in order. */

@@ -163,10 +163,9 @@ static bool find_has_guest(const struct cluster *c, size_t first, size_t end, co
 {
 	for (size_t i = first; i < end; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
-		const struct cluster_node *guest =
-			r->id == NULL ? NULL : cluster_node_find(c, r->id);
-		if (guest != NULL && guest->pcmk != NULL && guest->pcmk->container != NULL &&
-		    pcmk_is_running(r) && (node == NULL || pcmk_is_on(r, node)))
+		const struct pcmk_node *guest = cluster_pacemaker_node(c, r->id);
+		if (guest != NULL && guest->container != NULL && pcmk_is_running(r) &&
+		    (node == NULL || pcmk_is_on(r, node)))
 			return true;
 	}
 	return false;
@@ -345,7 +344,7 @@ static bool find_is_premature(const struct problem *p, const struct problem *roo
 	if (p == root || root->id != PROBLEM_NODE_RECOVERING || root->steps.count == 0 ||
 	    root->steps.items[0].goal != GOAL_TRANSITION_OVER)
 		return false;
-	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
+	const enum reason_kind reason = reason_kind_of(p->reason);
 	if (reason != REASON_UNKNOWN && reason != REASON_STARTING && reason != REASON_NO_LISTENER)
 		return false;
 	/* A server without a reason gets only general checks. */

@@ -117,9 +117,9 @@ void remedy_put_interference(struct remedy_finder *f, const char *name, const ch
 	remedy_manual_step(
 		f, MANUAL_STOP_INTERFERENCE, name, node,
 		remedy_text(f,
-			    "find and disable what keeps stopping %s%s%s (a timer, cron job, "
+			    "find and disable what keeps stopping %s%s (a timer, cron job, "
 			    "script or configuration management)",
-			    name, node == NULL ? "" : " on ", text_or(node, "")));
+			    name, arena_prefixed(f->arena, " on ", node)));
 }
 
 static size_t finder_count_inspections(const struct remedy_finder *f)

@@ -24,10 +24,8 @@ static bool interleave_find_repair(const struct cluster *c, const struct remedy_
 			      step->action == DO_UNSTANDBY,
 		.lifts_bans = step->action == DO_CLEAR,
 	};
-	if (out->opens_node || step->action == DO_NODE_CLEANUP) {
-		const struct cluster_node *node = cluster_node_find(c, step->node);
-		return node != NULL && node->pcmk != NULL;
-	}
+	if (out->opens_node || step->action == DO_NODE_CLEANUP)
+		return cluster_pacemaker_node(c, step->node) != NULL;
 	if (step->action != DO_CLEANUP && step->action != DO_CLEAR)
 		return false;
 	const size_t resource = cluster_resource_first(c, step->target);

@@ -311,7 +311,7 @@ void remedy_for_lost_quorum(struct remedy_finder *f)
 	remedy_put_inspections(f);
 	bool were_stopped = true;
 	for (size_t i = 0; i < count; i++) {
-		const struct pcmk_node *node = cluster_node_find(c, unseen[i])->pcmk;
+		const struct pcmk_node *node = cluster_pacemaker_node(c, unseen[i]);
 		if (node == NULL || node->expected_up != TRI_FALSE || node->unclean == TRI_TRUE ||
 		    fencing_find_departure(c, node->name) != NULL)
 			were_stopped = false;

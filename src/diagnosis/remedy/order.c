@@ -55,7 +55,7 @@ static bool order_is_start(const struct remedy_step *step)
 /* Whether a changed file could be behind a reason. */
 static bool order_may_blame_file(const struct reason *reason)
 {
-	switch (reason == NULL ? REASON_UNKNOWN : reason->kind) {
+	switch (reason_kind_of(reason)) {
 	case REASON_BAD_CHECK:
 	case REASON_CONFIG:
 	case REASON_ERROR:

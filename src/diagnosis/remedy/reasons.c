@@ -3,6 +3,7 @@
 
 /* Maps each reason for a failure to the step that fixes it, for servers and resources alike. */
 
+#include "base/arena.h"
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/relays.h"
@@ -60,7 +61,7 @@ bool remedy_put_reason_fix(struct remedy_finder *f, const struct reason *reason)
 		return false;
 	const bool is_fallback =
 		f->problem->steps.count > 0 && f->problem->steps.items[0].kind == REMEDY_ACT;
-	const char *place = reason->node == NULL ? "" : remedy_text(f, " on %s", reason->node);
+	const char *place = arena_prefixed(f->arena, " on ", reason->node);
 	remedy_manual_step(f, fix->task, fix->task == MANUAL_REPAIR_LINK ? reason->node : subject,
 			   reason->node,
 			   remedy_text(f, "%s %s%s%s", fix->before, subject, place, fix->after))

@@ -100,7 +100,7 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	const char *task = resources_find_task(f->problem);
 	/* Nothing points to a file unless the resource has reported an error. */
 	const bool has_error = reason == NULL ? task != NULL : reason->kind == REASON_ERROR;
-	const char *place = node == NULL ? "" : remedy_text(f, " on %s", node);
+	const char *place = arena_prefixed(f->arena, " on ", node);
 	remedy_manual_step(
 		f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
 		task != NULL ? task : remedy_text(f, "fix what makes %s fail%s", resource, place))
@@ -240,9 +240,9 @@ void remedy_for_connectivity(struct remedy_finder *f)
 	const struct cluster *c = f->cluster;
 	const struct application *a =
 		FIND_BY(c->applications, c->application_count, resource, f->problem->about.name);
-	const struct cib_resource *ping =
-		a == NULL || c->cib == NULL ? NULL : cib_resource_find(c->cib, a->resource);
-	const char *targets = ping == NULL ? NULL : cib_value(&ping->parameters, "host_list");
+	if (a == NULL)
+		return;
+	const char *targets = cib_parameter(cib_resource_find(c->cib, a->resource), "host_list");
 	if (targets == NULL)
 		return;
 	bool are_up = false;
@@ -332,9 +332,7 @@ void remedy_put_vip_moves(struct remedy_finder *f, size_t node, enum remedy_risk
 		if (vip->node != node || vip->resource == CLUSTER_NONE ||
 		    !placement_leads_to_haproxy(c, vip))
 			continue;
-		size_t top = vip->resource;
-		while (c->resources[top].pcmk->parent >= 0)
-			top = (size_t)c->resources[top].pcmk->parent;
+		const size_t top = pacemaker_top(c->pacemaker, vip->resource);
 		if (!resources_runs_only_on(c, top, c->nodes[node].name))
 			continue;
 		const struct pcmk_resource *r = c->resources[top].pcmk;

@@ -156,15 +156,15 @@ static int8_t sequence_judge_config(const struct cluster *c, const char *name)
 static int8_t sequence_judge_pacemaker(const struct cluster *c, enum remedy_goal goal,
 				       const char *name)
 {
-	const struct cluster_node *node = cluster_node_find(c, name);
+	const struct pcmk_node *node = cluster_pacemaker_node(c, name);
 	const size_t resource = cluster_resource_first(c, name);
 	if (goal == GOAL_RESOURCE_RUNNING && resource != CLUSTER_NONE)
 		return tri_of(placement_serves(c, resource));
-	if (goal == GOAL_RESOURCE_RUNNING || node == NULL || node->pcmk == NULL)
+	if (goal == GOAL_RESOURCE_RUNNING || node == NULL)
 		return TRI_UNKNOWN;
 	if (goal == GOAL_NODE_FENCED)
-		return tri_of(node->pcmk->unclean != TRI_TRUE);
-	return tri_of(node->pcmk->online == TRI_TRUE && node->pcmk->pending != TRI_TRUE);
+		return tri_of(node->unclean != TRI_TRUE);
+	return tri_of(pacemaker_node_has_joined(node));
 }
 
 /* A booting host refuses connections for a while, and the next step has to log in. */

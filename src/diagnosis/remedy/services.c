@@ -78,7 +78,7 @@ static void services_add_faulty(struct remedy_finder *f, struct faulty_servers *
 	all->items[all->count++] = (struct faulty_server){
 		.proxy = proxy,
 		.name = services_server_name(f, proxy->row),
-		.node = proxy->node == CLUSTER_NONE ? NULL : f->cluster->nodes[proxy->node].name,
+		.node = cluster_node_name(f->cluster, proxy->node),
 		.restartable = restartable_judge(f->cluster, proxy),
 		.reason = reason,
 		.is_serving = is_serving,
@@ -162,8 +162,8 @@ static void services_put_database_repair(struct remedy_finder *f, const char *da
 					 const char *node)
 {
 	remedy_repair(f, MANUAL_REPAIR_DATABASE, database, node,
-		      "check %s%s%s for read-only mode, locks and locked accounts", database,
-		      node == NULL ? "" : " on ", text_or(node, ""));
+		      "check %s%s for read-only mode, locks and locked accounts", database,
+		      arena_prefixed(f->scratch, " on ", node));
 }
 
 static void services_put_network_checks(struct remedy_finder *f, const char *subject)
@@ -198,7 +198,7 @@ static const char *services_haproxy_host(const struct cluster *c, const char *ha
 {
 	const struct cluster_instance *own =
 		FIND_BY(c->instances, c->instance_count, name, haproxy);
-	return own == NULL || own->node == CLUSTER_NONE ? haproxy : c->nodes[own->node].name;
+	return own == NULL ? haproxy : text_or(cluster_node_name(c, own->node), haproxy);
 }
 
 static void services_put_firewall_check(struct remedy_finder *f, const char *server,
@@ -262,7 +262,9 @@ static bool services_put_node_checks(struct remedy_finder *f, const char *node,
 	else if (kind == REASON_STALLED)
 		remedy_repair(f, MANUAL_OTHER, node, node,
 			      "check %s for CPU load, swapping, I/O wait and VM pauses", node);
-	return kind == REASON_BAD_LINK || kind == REASON_STALLED;
+	else
+		return false;
+	return true;
 }
 
 /* Whether the fault is between HAProxy and a server's unit. */
@@ -472,10 +474,11 @@ static void services_put_repair(struct remedy_finder *f, const struct faulty_ser
 	} else if (!services_can_restart(server)) {
 		remedy_put_advice(f);
 	}
-	if (!has_fix && reason->kind != REASON_STOPPED)
+	if (has_fix)
+		return;
+	if (reason->kind != REASON_STOPPED)
 		remedy_put_log(f, reason);
-	if (!has_fix && !is_down && server->is_database &&
-	    !triage_fails_to_connect(server->proxy->row))
+	if (!is_down && server->is_database && !triage_fails_to_connect(server->proxy->row))
 		services_put_database_repair(f, server->proxy->row->proxy, server->node);
 }
 
@@ -641,7 +644,7 @@ static bool services_is_probe_accepted(const struct remedy_finder *f)
 static bool services_has_own_error(const struct problem *p)
 {
 	const struct reason *reason = p->reason;
-	return reason != NULL && reason->kind == REASON_ERROR && reason->text != NULL &&
+	return reason_kind_of(reason) == REASON_ERROR && reason->text != NULL &&
 	       !error_text_may_be_of_database(text_or(reason->log_line, reason->text));
 }
 
@@ -651,7 +654,7 @@ static void services_put_search(struct remedy_finder *f, const char *database,
 {
 	const struct problem *p = f->problem;
 	const char *name = p->about.proxy;
-	const enum reason_kind reason = p->reason == NULL ? REASON_UNKNOWN : p->reason->kind;
+	const enum reason_kind reason = reason_kind_of(p->reason);
 	const char *config = remedy_text(
 		f, "check the bind lines, rules and timeouts of %s in haproxy.cfg", name);
 	if (p->id == PROBLEM_PROBE_FAILED && !services_is_probe_accepted(f)) {
@@ -784,7 +787,7 @@ static void services_put_direct_repairs(struct remedy_finder *f, uint32_t servic
 	const struct reason reason = {
 		.kind = error_text_kind(probe == NULL ? NULL : probe->reason),
 		.name = r == NULL ? name : r->id,
-		.node = vip == PATH_NONE ? NULL : path_node_name(f->path, vip)
+		.node = path_node_name(f->path, vip),
 	};
 	const struct reason *found = f->problem->reason;
 	if (services_put_fix(f, &reason) ||
@@ -845,7 +848,7 @@ void remedy_for_service(struct remedy_finder *f)
 		return;
 	}
 	const uint32_t resource = path_needed(f->path, backend, HOP_RESOURCE);
-	if (resource != PATH_NONE && path_hop(f->path, resource)->state == HOP_DOWN)
+	if (path_is_down(f->path, resource))
 		return;
 	struct service_tally tally = services_tally(f, backend);
 	if (services_put_all_back(f, &tally))
@@ -967,7 +970,7 @@ void remedy_for_node_servers(struct remedy_finder *f)
 	const struct problem *p = f->problem;
 	const struct cluster_node *node = cluster_node_find(c, p->about.name);
 	struct faulty_servers faulty = { .count = 0 };
-	if (p->reason != NULL && services_put_node_checks(f, p->about.name, p->reason->kind))
+	if (services_put_node_checks(f, p->about.name, reason_kind_of(p->reason)))
 		return;
 	for (size_t i = 0; node != NULL && i < node->server_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];

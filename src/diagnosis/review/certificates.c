@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/same.h"
@@ -39,9 +40,9 @@ static void certificates_check_end(struct review *review, const struct machine *
 	struct finding *finding = review_add(review, file, "certificate %s %s", file, ends);
 	finding->severity = left_ms < soon_ms / 3 ? SEVERITY_CRITICAL : SEVERITY_WARNING;
 	finding->evidence = review_text(
-		review, "%s on %s: valid until %s%s%s", text_or(certificate->user, "HAProxy"),
+		review, "%s on %s: valid until %s%s", text_or(certificate->user, "HAProxy"),
 		review_machine_name(machine), certificates_day(review, certificate->until_ms),
-		certificate->subject == NULL ? "" : ", for ", text_or(certificate->subject, ""));
+		arena_prefixed(review->arena, ", for ", certificate->subject));
 	finding->remedy =
 		certificate->user == NULL
 			? "renew it on all load balancers, then reload HAProxy"

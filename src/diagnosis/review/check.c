@@ -166,14 +166,14 @@ bool review_is_promoted_once(const struct review *review, const struct cib_resou
 	const struct cib_resource *clone = cib_top(review->cib, resource);
 	const char *most = clone->kind == CIB_BUNDLE ? clone->promoted_max
 						     : cib_value(&clone->meta, "promoted-max");
-	most = most == NULL ? cib_value(&clone->meta, "master-max") : most;
+	most = text_or(most, cib_value(&clone->meta, "master-max"));
 	return most == NULL || strcmp(most, "1") == 0;
 }
 
 bool review_is_managed(const struct cib_resource *resource)
 {
 	const char *managed = cib_value(&resource->meta, "is-managed");
-	return resource->kind != CIB_TEMPLATE && (managed == NULL || value_true(managed));
+	return resource->kind != CIB_TEMPLATE && !pacemaker_value_is_off(managed);
 }
 
 bool review_is_disabled(const struct cib_resource *resource)

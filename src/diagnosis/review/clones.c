@@ -149,8 +149,8 @@ void check_galera_one_promoted(struct review *review)
 		if (!review_has_flag(r, AGENT_ALL_PRIMARY) || !review_is_promotable(review, r) ||
 		    clone->kind != CIB_CLONE)
 			continue;
-		const char *most = cib_value(&clone->meta, "promoted-max");
-		most = most == NULL ? cib_value(&clone->meta, "master-max") : most;
+		const char *most =
+			text_or(cib_meta(clone, "promoted-max"), cib_meta(clone, "master-max"));
 		if (most != NULL && strcmp(most, "1") != 0)
 			continue;
 		struct finding *finding = review_add(

@@ -54,8 +54,7 @@ void check_constraints_contradict(struct review *review)
 		    abs(all->items[i].score) == PCMK_INFINITY)
 			sorted[count++] = &all->items[i];
 	}
-	if (count > 1)
-		qsort(sorted, count, sizeof(*sorted), constraints_by_pair);
+	qsort(sorted, count, sizeof(*sorted), constraints_by_pair);
 	for (size_t i = 1; i < count; i++) {
 		const struct constraint_pair *must = sorted[i - 1];
 		const struct constraint_pair *forbidden = sorted[i];
@@ -166,8 +165,7 @@ void check_order_circle(struct review *review)
 		if (constraints_delays_start(&review->orders.items[i]))
 			walk.out[walk.count++] = &review->orders.items[i];
 	}
-	if (walk.count > 1)
-		qsort(walk.out, walk.count, sizeof(*walk.out), constraints_by_first);
+	qsort(walk.out, walk.count, sizeof(*walk.out), constraints_by_first);
 	for (size_t i = 0; i < resources; i++)
 		walk.first[i] = SIZE_MAX;
 	for (size_t i = walk.count; i-- > 0;)
@@ -414,12 +412,14 @@ void check_ordered_but_apart(struct review *review)
 		finding->evidence =
 			review_text(review, "cib: order constraint %s has no matching colocation",
 				    review_id(pair->constraint->id));
-		const char *xml = arena_printf(
-			review->arena,
-			"<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
-			"%s%s%sscore=\"INFINITY\"/>",
-			id, with, id, with, promotes ? "with-rsc-role=\"" : "",
-			promotes ? fix_command_promoted(review) : "", promotes ? "\" " : "");
+		const char *role = promotes ? review_text(review, "with-rsc-role=\"%s\" ",
+							  fix_command_promoted(review))
+					    : "";
+		const char *xml =
+			arena_printf(review->arena,
+				     "<rsc_colocation id=\"with-%s-%s\" rsc=\"%s\" with-rsc=\"%s\" "
+				     "%sscore=\"INFINITY\"/>",
+				     id, with, id, with, role);
 		finding->command = fix_command_add_constraint(review, xml);
 	}
 }

@@ -9,6 +9,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -21,9 +22,8 @@ static struct finding *corosync_refuse(struct review *review, const struct coros
 				       const char *subject, const char *why, const char *remedy)
 {
 	struct finding *finding = review_add(review, subject, "corosync refuses the file: %s", why);
-	finding->evidence =
-		review_text(review, "corosync.conf%s%s: %s", conf->host == NULL ? "" : " of ",
-			    text_or(conf->host, ""), subject);
+	finding->evidence = review_text(review, "corosync.conf%s: %s",
+					arena_prefixed(review->arena, " of ", conf->host), subject);
 	finding->remedy = remedy;
 	return finding;
 }

@@ -378,8 +378,7 @@ static const char *fencing_existing_devices(struct review *review, const struct 
 			continue;
 		if (strcmp(device, "watchdog") == 0 ||
 		    cib_resource_find(review->cib, device) != NULL)
-			rest = arena_printf(review->arena, "%s%s%s", rest, *rest == '\0' ? "" : ",",
-					    device);
+			rest = arena_join(review->arena, rest, ",", device);
 		else
 			*missing = device;
 	}

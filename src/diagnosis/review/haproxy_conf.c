@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "diagnosis/review/haproxy_walk.h"
 #include "diagnosis/review/list.h"
@@ -128,7 +129,7 @@ static const struct cluster_vip *haproxy_conf_find_vip(const struct cluster *clu
 	size_t len = strcspn(address, ":");
 	for (size_t i = 0; len > 0 && !bind->is_transparent && i < cluster->vip_count; i++) {
 		const char *vip = cluster->vips[i].address;
-		if (vip != NULL && strlen(vip) == len && memcmp(vip, address, len) == 0)
+		if (vip != NULL && slice_is((struct slice){ address, len }, vip))
 			return &cluster->vips[i];
 	}
 	return NULL;
@@ -173,7 +174,7 @@ static const char *haproxy_conf_without_name(struct review *review, const char *
 					     const char *name)
 {
 	struct bytes text = { 0 };
-	const char *at = name == NULL || *name == '\0' ? NULL : strstr(line, name);
+	const char *at = text_is_empty(name) ? NULL : strstr(line, name);
 	if (at == NULL)
 		return line;
 	for (; at != NULL; at = strstr(line, name)) {

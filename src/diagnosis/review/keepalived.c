@@ -347,7 +347,7 @@ static bool keepalived_has_only_itself(const struct network_member *member)
 		const char *peer = v->peers.items[i];
 		const bool is_own = facts == NULL ? facts_is_same_address(peer, v->source)
 						  : facts_has_address(&facts->addresses, peer);
-		if (!is_own || !address_key(peer, key) || address_key_is_local(key))
+		if (!is_own || !names_routable_key(peer, key))
 			return false;
 	}
 	return v->peers.count > 0 && v->unresolved == NULL;

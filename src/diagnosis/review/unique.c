@@ -56,7 +56,7 @@ static bool unique_is_tied(const struct review *review, const struct cib_resourc
 {
 	const struct cluster *cluster = review->cluster;
 	const struct cib *cib = review->cib;
-	for (; a != NULL; a = a->parent < 0 ? NULL : &cib->resources[a->parent]) {
+	for (; a != NULL; a = cib_parent(cib, a)) {
 		size_t at = map_get(&cluster->hard_constraints_of, a->id);
 		for (; at != MAP_NONE; at = (size_t)cluster->hard_constraints[at].next - 1) {
 			const struct hard_constraint *constraint = &cluster->hard_constraints[at];

@@ -46,8 +46,7 @@ static void upgrade_find_lost_resources(struct review *review)
 static bool upgrade_is_known_schema(const char *schema)
 {
 	return text_is_choice("pacemaker-1.0|pacemaker-1.2|pacemaker-1.3|none", schema) ||
-	       (schema != NULL && strncmp(schema, "pacemaker-", 10) == 0 && schema[10] >= '2' &&
-		schema[10] <= '9');
+	       (text_has_prefix(schema, "pacemaker-") && schema[10] >= '2' && schema[10] <= '9');
 }
 
 static void upgrade_find_lost_levels(struct review *review)

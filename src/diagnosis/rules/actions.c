@@ -165,7 +165,7 @@ void rule_failed_action(struct rule_context *ctx)
 /* A node can be back within seconds, and Pacemaker has then forgotten why it was fenced. */
 static void actions_add_fatal(struct rule_context *ctx, const struct pcmk_node *node)
 {
-	if (node->online != TRI_TRUE || node->unclean == TRI_TRUE)
+	if (!pacemaker_node_is_working(node))
 		return;
 	const struct pcmk_failure *f =
 		nodes_fatal_failure(&ctx->acks->nodes, ctx->cluster, node->name);
@@ -295,20 +295,19 @@ static void actions_add_fencing_failed(struct rule_context *ctx, const struct pc
 	if (p == NULL)
 		return;
 	const struct cluster_node *node = cluster_node_find(ctx->cluster, f->target);
-	bool back = node != NULL && pacemaker_node_is_online(node->pcmk) &&
-		    node->pcmk->unclean != TRI_TRUE;
-	bool reason = !text_is_empty(f->exit_reason);
-	if (back || node == NULL)
+	bool back = node != NULL && pacemaker_node_is_working(node->pcmk);
+	const bool is_over = back || node == NULL;
+	if (is_over)
 		grade_note(p, GRADE_RECOVERED);
 	p->statement = (struct statement){ .name = rules_words(ctx, "fencing of ", f->target),
 					   .verb = VERB_HAS,
 					   .state = "failed",
-					   .reason = reason ? f->exit_reason : NULL,
+					   .reason = text_if_empty(f->exit_reason, NULL),
 					   .then = back           ? "the node has rejoined"
 						   : node == NULL ? "this node no longer exists"
 								  : NULL };
 	p->evidence = actions_fencing_evidence(ctx, f);
-	if (back || node == NULL)
+	if (is_over)
 		p->advice.first =
 			rules_with_tool(ctx, REMEDY_DO(ctx->arena, DO_FENCING_CLEANUP, f->target),
 					"stonith_admin", "--cleanup", "--history", f->target);

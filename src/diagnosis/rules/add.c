@@ -68,7 +68,7 @@ static const char *rules_add_haproxy_node(const struct cluster *c, const char *i
 {
 	const struct cluster_instance *found =
 		FIND_BY(c->instances, c->instance_count, name, instance);
-	return found == NULL || found->node == CLUSTER_NONE ? NULL : c->nodes[found->node].name;
+	return found == NULL ? NULL : cluster_node_name(c, found->node);
 }
 
 static struct problem *rules_add_of_haproxy(struct rule_context *ctx, enum entity_kind kind,

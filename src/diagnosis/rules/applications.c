@@ -179,7 +179,7 @@ static const char *applications_ping_attribute(const struct rule_context *ctx,
 {
 	size_t i = cluster_resource_first(ctx->cluster, a->resource);
 	const struct cib_resource *r = i == CLUSTER_NONE ? NULL : ctx->cluster->resources[i].cib;
-	const char *name = r == NULL ? NULL : cib_value(&r->parameters, "name");
+	const char *name = cib_parameter(r, "name");
 	return text_or(name, "pingd");
 }
 

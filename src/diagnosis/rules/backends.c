@@ -89,7 +89,7 @@ static void backends_add_reason(struct rule_context *ctx, struct checks *reason,
 	bool weightless = (row->state == HAP_STATE_UP || row->state == HAP_STATE_NO_CHECK) &&
 			  !hap_gets_clients(row);
 	reason->count++;
-	reason->idle += row->state == HAP_STATE_MAINT || row->state == HAP_STATE_DRAIN;
+	reason->idle += haproxy_is_maint_or_drain(row);
 	reason->maint += row->state == HAP_STATE_MAINT;
 	reason->by_agent += server_facts_is_set_by_agent(row);
 	reason->weightless += weightless;
@@ -215,7 +215,7 @@ static const struct hop *backends_find_down_resource(const struct path *path, co
 	const uint32_t route = path_needed(path, path_service(path, backend), HOP_ROUTE);
 	const uint32_t resource =
 		path_needed(path, path_needed(path, route, HOP_BACKEND), HOP_RESOURCE);
-	if (resource == PATH_NONE || path_hop(path, resource)->state != HOP_DOWN)
+	if (!path_is_down(path, resource))
 		return NULL;
 	return path_hop(path, resource);
 }
@@ -235,11 +235,11 @@ static void backends_blame_read_only(struct rule_context *ctx, struct problem *p
 	const uint32_t service = path_service(ctx->path, p->subject);
 	const uint32_t root =
 		service == PATH_NONE ? PATH_NONE : path_root_cause(ctx->path, service);
-	if (root == PATH_NONE || path_hop(ctx->path, root)->fault != FAULT_READ_ONLY)
+	if (!path_has_fault(ctx->path, root, FAULT_READ_ONLY))
 		return;
 	const struct statement statement = path_statement(ctx->path, root);
 	p->statement.why = sentence_head(&statement, ctx->arena);
-	if (p->reason == NULL || p->reason->kind == REASON_UNKNOWN) {
+	if (reason_kind_of(p->reason) == REASON_UNKNOWN) {
 		const struct reason reason = { .kind = REASON_NOT_READY, .name = statement.name };
 		p->reason = arena_copy(ctx->arena, &reason, 1, sizeof(reason));
 	}
@@ -437,10 +437,8 @@ static struct down_servers backends_count_down(const struct rule_context *ctx, s
 	struct down_servers down = { .is_explained = true };
 	const struct cluster *c = ctx->cluster;
 	for (size_t i = s->first_server; i < s->first_server + s->servers_total; i++) {
-		/* The first test spares most servers a cache miss. */
-		if (c->proxies[i].mark == MARK_OK || c->proxies[i].row->state != HAP_STATE_DOWN ||
-		    c->proxies[i].standby != STANDBY_NONE || proxy_views_is_rejoining(ctx, i) ||
-		    proxy_views_is_planned(ctx, i))
+		if (!cluster_is_down(&c->proxies[i]) || c->proxies[i].standby != STANDBY_NONE ||
+		    proxy_views_is_rejoining(ctx, i) || proxy_views_is_planned(ctx, i))
 			continue;
 		if (down.count++ == 0)
 			down.first = i;
@@ -576,9 +574,9 @@ static void backends_add_degraded(struct rule_context *ctx, const struct cluster
 		.each = true,
 	};
 	if (s->purpose == PURPOSE_PRIMARY && roles_are_known(s))
-		p->statement.state = rules_text(ctx, "lost %zu of %zu standby%s", down.count,
-						down.count + s->standbys,
-						down.count + s->standbys == 1 ? "" : "s");
+		p->statement.state =
+			rules_text(ctx, "lost %zu of %zu standby%s", down.count,
+				   down.count + s->standbys, text_plural(down.count + s->standbys));
 	/* Without quorum everything may be about to stop, and without its address nobody reaches the service. */
 	if (ctx->haproxy_now && !rules_has(ctx, PROBLEM_NO_QUORUM) &&
 	    ctx->impact.down_vips.count == 0 &&

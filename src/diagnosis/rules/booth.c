@@ -20,7 +20,7 @@ static const struct section *booth_find_section(const struct snapshot *snapshot)
 {
 	for (size_t i = 0; i < snapshot->tool_count; i++) {
 		const struct snapshot_source *source = &snapshot->tools[i];
-		if (source->section != NULL && visibility_is_current(source) &&
+		if (visibility_has_current_data(source) &&
 		    source->section->data.tools->ticket_count > 0)
 			return source->section;
 	}

@@ -173,8 +173,7 @@ void rule_vip_on_replica(struct rule_context *ctx)
 {
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
 		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
-		if (!ctx->pacemaker_now || vip == PATH_NONE ||
-		    path_hop(ctx->path, vip)->fault != FAULT_WRONG_NODE)
+		if (!ctx->pacemaker_now || !path_has_fault(ctx->path, vip, FAULT_WRONG_NODE))
 			continue;
 		const char *id = ctx->cluster->vips[path_hop(ctx->path, vip)->at].id;
 		/* Its first link is to its own resource. */
@@ -407,8 +406,7 @@ void rule_vip_unreachable(struct rule_context *ctx)
 	VEC_FOREACH (const uint32_t, service, &ctx->path->services) {
 		const uint32_t root = path_root_cause(ctx->path, *service);
 		const uint32_t vip = path_needed(ctx->path, *service, HOP_VIP);
-		if (ctx->pacemaker_now && vip != PATH_NONE &&
-		    path_node_name(ctx->path, vip) != NULL &&
+		if (ctx->pacemaker_now && path_node_name(ctx->path, vip) != NULL &&
 		    path_hop(ctx->path, root)->kind == HOP_PROBE &&
 		    path_hop(ctx->path, root)->state == HOP_DOWN &&
 		    network_of(ctx->cluster)->probes[path_hop(ctx->path, root)->at].is_unreached)

@@ -359,7 +359,6 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 {
 	const struct cluster_proxy *server = &ctx->cluster->proxies[row];
 	const char *status = text_or(server->row->texts[HAP_CHECK_STATUS], "");
-	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
 	/* It has answered its role check, and its role may have just changed. */
 	if (server->service != 0 && text_is_choice("L7RSP|L7STS", status) &&
@@ -367,9 +366,8 @@ static bool comparisons_is_shared_and_down(const struct rule_context *ctx, size_
 	    ctx->cluster->under_way > 0)
 		return false;
 	return server->standby != STANDBY_RESOURCE &&
-	       address_host(server->row->texts[HAP_ADDR], host, sizeof(host)) &&
-	       address_key(host, key) && !address_key_is_local(key) && status[0] != '\0' &&
-	       strstr(status, "OK") == NULL &&
+	       names_host_key(server->row->texts[HAP_ADDR], key) && !address_key_is_local(key) &&
+	       status[0] != '\0' && strstr(status, "OK") == NULL &&
 	       (server->row->numbers[HAP_LASTCHG] >= CHECKS_APART_S ||
 		server->row->numbers[HAP_LASTCHG] >= comparisons_checks_apart_s(ctx, row)) &&
 	       comparisons_is_current(ctx, server->instance) && !proxy_views_is_node_away(ctx, row);
@@ -511,8 +509,7 @@ static void comparisons_add_silence(const struct rule_context *ctx, size_t servi
 			all->others_idle_s = idle_s;
 		return;
 	}
-	const struct history_row *kept =
-		ctx->acks == NULL ? NULL : history_proxy(ctx->acks, ctx->cluster, s->backend_row);
+	const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, s->backend_row);
 	int64_t usual = kept == NULL || kept->served == NULL
 				? -1
 				: kept->served->last.of[SERVED_USUAL_GOOD];
@@ -624,8 +621,7 @@ static void comparisons_check_reload(struct rule_context *ctx, size_t service,
 				     const struct silence *all)
 {
 	const struct cluster_service *s = &ctx->cluster->services[service];
-	const struct history_row *kept =
-		ctx->acks == NULL ? NULL : history_proxy(ctx->acks, ctx->cluster, s->backend_row);
+	const struct history_row *kept = history_proxy(ctx->acks, ctx->cluster, s->backend_row);
 	const struct history_instance *process =
 		kept == NULL ? NULL : history_instance(ctx->acks, s->instance);
 	if (process == NULL || kept->sessions_total != 0 || kept->rate_before_reload <= 0 ||

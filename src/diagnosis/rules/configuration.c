@@ -296,8 +296,7 @@ static void configuration_note_use(struct rule_context *ctx, struct problem *p)
 static const struct remedy_step *configuration_clear_step(struct rule_context *ctx, const char *id,
 							  const char *resource, const char *node)
 {
-	const struct cluster_node *known = cluster_node_find(ctx->cluster, node);
-	if (known != NULL && known->pcmk != NULL)
+	if (cluster_pacemaker_node(ctx->cluster, node) != NULL)
 		return advice_for_resource(ctx->arena, DO_CLEAR, resource, node);
 	const char *xml = rules_text(ctx, "<rsc_location id=\"%s\"/>", id);
 	return rules_run(ctx, REMEDY_RISK_STOPS, NULL, "cibadmin", "--delete",
@@ -315,7 +314,7 @@ static const char *configuration_placement_text(struct rule_context *ctx, struct
 	size_t end = pcmk_subtree_end(ctx->pacemaker, i);
 	for (size_t leaf = i; leaf < end; leaf++) {
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
-		if (!pcmk_is_leaf(r) || !pcmk_is_running(r) || r->node_count != 1)
+		if (!pcmk_is_running(r) || r->node_count != 1)
 			continue;
 		rules_concern(ctx, p, ENTITY_NODE, r->nodes[0]);
 		return rules_words(ctx, "it is running on ", r->nodes[0]);

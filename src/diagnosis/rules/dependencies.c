@@ -187,8 +187,8 @@ void dependencies_prepare_waiting(struct rule_context *ctx)
 static bool dependencies_is_in_order(const struct cluster *cluster, size_t group)
 {
 	const struct cib_resource *cib = cluster->resources[group].cib;
-	return cib == NULL || value_tri(cib_value(&cib->meta, "ordered")) != TRI_FALSE ||
-	       value_tri(cib_value(&cib->meta, "collocated")) != TRI_FALSE;
+	return value_tri(cib_meta(cib, "ordered")) != TRI_FALSE ||
+	       value_tri(cib_meta(cib, "collocated")) != TRI_FALSE;
 }
 
 /* Relates a problem of resource `waiting` to one that it follows, if that has a problem. */
@@ -210,7 +210,7 @@ static void dependencies_follow(struct rule_context *ctx, const struct problem *
 	const int64_t stopped_ms = ctx->cluster->resources[waiting].since_ms;
 	if (stopped_ms >= 0 && r->since_ms >= stopped_ms)
 		path_relate(ctx->path, p->hop, FOLLOWS,
-			    hops_get_instance(ctx, id, resource_facts_node_of(r->pcmk)));
+			    hops_get_instance(ctx, id, pacemaker_first_node(r->pcmk)));
 }
 
 /* The members of a resource set that stand for it as causes; NULL: there is none. */
@@ -242,7 +242,7 @@ static struct culprits dependencies_find_culprits(struct rule_context *ctx,
 			found.unpromoted = id;
 		const struct cluster_resource *r = &ctx->cluster->resources[at];
 		if (r->since_ms >= last_ms &&
-		    resource_facts_failure(ctx, id, resource_facts_node_of(r->pcmk)) != NULL) {
+		    resource_facts_failure(ctx, id, pacemaker_first_node(r->pcmk)) != NULL) {
 			last_ms = r->since_ms;
 			found.restarted = id;
 		}

@@ -105,8 +105,7 @@ struct names down_resources_primaries_lost_with(struct rule_context *ctx,
 		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 		const uint32_t unit =
 			hops_lookup(ctx, HOP_RESOURCE, resource_facts_unit_id(ctx, i));
-		if (r->role == PCMK_ROLE_PROMOTED && unit != PATH_NONE &&
-		    path_hop(ctx->path, unit)->state == HOP_DOWN &&
+		if (r->role == PCMK_ROLE_PROMOTED && path_is_down(ctx->path, unit) &&
 		    path_hop(ctx->path, unit)->fault != FAULT_AWAITS_REPLICA)
 			down_resources_add_name(ctx, &naming, i, resource_facts_id(r));
 	}

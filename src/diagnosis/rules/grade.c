@@ -61,7 +61,7 @@ void grade_by_hop(struct problem *p, const struct path *path, uint32_t hop)
 
 enum severity grade_hop(const struct hop *hop)
 {
-	if (hop->state == HOP_DOWN && !hop->probable && !hop->is_quiet)
+	if (path_is_surely_down(hop) && !hop->is_quiet)
 		return SEVERITY_CRITICAL;
 	return hop->state >= HOP_DEGRADED ? SEVERITY_WARNING : SEVERITY_OK;
 }

@@ -333,8 +333,7 @@ struct tried {
 static struct tried haproxy_process_count_tried(const struct rule_context *ctx, size_t server)
 {
 	const struct hap_row *row = ctx->cluster->proxies[server].row;
-	const struct history_row *kept =
-		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
+	const struct history_row *kept = history_proxy(ctx->history, ctx->cluster, server);
 	struct tried tried;
 	if (kept != NULL && kept->trail.detector != NULL) {
 		const struct request_sum sum = kept->trail.detector->verdict.current;
@@ -356,8 +355,7 @@ static struct tried haproxy_process_count_tried(const struct rule_context *ctx, 
 
 static bool haproxy_process_is_cleared(const struct rule_context *ctx, size_t server)
 {
-	const struct history_row *kept =
-		ctx->history == NULL ? NULL : history_proxy(ctx->history, ctx->cluster, server);
+	const struct history_row *kept = history_proxy(ctx->history, ctx->cluster, server);
 	if (kept == NULL || kept->trail.detector == NULL)
 		return kept != NULL && kept->trail.is_cleared;
 	/* Ordinary errors after its return must not bring back the totals of an old fault. */

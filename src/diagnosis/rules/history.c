@@ -112,8 +112,7 @@ void rule_operation_pending_long(struct rule_context *ctx)
 		if (p == NULL)
 			continue;
 		int64_t seen = rules_seen_ms(ctx, subject);
-		const char *what =
-			!text_is_empty(r->pending) ? r->pending : pcmk_role_name(r->role);
+		const char *what = text_if_empty(r->pending, pcmk_role_name(r->role));
 		const char *age = CLOCK_DURATION(ctx->now_ms - seen);
 		p->statement = (struct statement){ .name = p->about.name,
 						   .location = p->about.node,

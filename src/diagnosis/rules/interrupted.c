@@ -49,8 +49,8 @@ static void interrupted_check(struct rule_context *ctx, uint32_t root)
 	if (subject == NULL)
 		return;
 	/* A resource also looks stopped while it is probed again, so only an operation begins an interruption. */
-	const bool is_pause = hop->fault == FAULT_STOPPED && ctx->history != NULL &&
-			      rules_was_reported(ctx, ctx->rule->id, subject);
+	const bool is_pause =
+		hop->fault == FAULT_STOPPED && rules_was_reported(ctx, ctx->rule->id, subject);
 	if ((!path_is_in_transition(ctx->path, root) && !is_pause) ||
 	    causality_problem_of(ctx, root) != PROBLEM_NO_CAUSE) {
 		rules_hold_problem(ctx, subject); /* keeps the clock running */
@@ -63,7 +63,7 @@ static void interrupted_check(struct rule_context *ctx, uint32_t root)
 static void interrupted_follow(struct rule_context *ctx, uint32_t index)
 {
 	const struct hop *hop = path_hop(ctx->path, index);
-	if (hop->state != HOP_DOWN || hop->probable)
+	if (!path_is_surely_down(hop))
 		return;
 	const struct hop *root = path_hop(ctx->path, hop->root);
 	if (root->kind == HOP_RESOURCE &&

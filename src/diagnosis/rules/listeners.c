@@ -76,7 +76,7 @@ static struct problem *listeners_add_problem(struct rule_context *ctx,
 				: rules_add(ctx, ENTITY_RESOURCE, name);
 	const char *subject = is_alone ? rules_words(ctx, name, "@", host) : name;
 	/* The last of several hosts has waited already, under their common subject. */
-	const bool is_known = ctx->history != NULL && rules_was_reported(ctx, ctx->rule->id, name);
+	const bool is_known = rules_was_reported(ctx, ctx->rule->id, name);
 	if (first->listener->state != LISTENER_SUSPENDED && !is_known &&
 	    !rules_settles(ctx, subject, RESTART_MS))
 		return NULL;

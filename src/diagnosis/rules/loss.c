@@ -25,7 +25,7 @@ static bool loss_is_valid(const struct rule_context *ctx, const struct loss *los
 static bool loss_is_kept(const struct rule_context *ctx, const struct loss *loss)
 {
 	enum losses_state state = ctx->cluster->snapshot->losses.state;
-	return (state == LOSSES_KNOWN || state == LOSSES_OUTDATED) && ctx->history != NULL &&
+	return (state == LOSSES_KNOWN || state == LOSSES_OUTDATED) &&
 	       rules_was_reported(ctx, ctx->rule->id, loss->node);
 }
 

@@ -97,9 +97,8 @@ static const struct remedy_step *lost_requests_log_step(struct rule_context *ctx
 					   .identifiers = LOG_SEARCH_ONE("haproxy"),
 					   .patterns = LOG_SEARCH_ONE(pattern),
 					   .since = "-1h" };
-	struct remedy_step step = log_step_make(
-		ctx->arena, node == CLUSTER_NONE ? NULL : ctx->cluster->nodes[node].name,
-		ADVICE_LOOK_TEXT, &search);
+	struct remedy_step step = log_step_make(ctx->arena, cluster_node_name(ctx->cluster, node),
+						ADVICE_LOOK_TEXT, &search);
 	step.reads_requests = true;
 	return advice_keep(ctx->arena, step);
 }

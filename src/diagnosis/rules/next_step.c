@@ -74,8 +74,7 @@ static const char *next_step_find_name(void *user, const char *name)
 	if (strcmp(name, "parameter") == 0)
 		return names->found.row->parameter != NULL ? names->found.row->parameter
 							   : next_step_parameter_with_path(names);
-	const struct cib_resource *cib = next_step_cib(names);
-	return cib == NULL ? NULL : cib_value(&cib->parameters, name);
+	return cib_parameter(next_step_cib(names), name);
 }
 
 /* Whether holter can set or delete the parameter that a step names: "set-parameter RESOURCE NAME [VALUE]". */

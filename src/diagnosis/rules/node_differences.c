@@ -75,8 +75,7 @@ void rule_clock_differs(struct rule_context *ctx)
 /* The feature set of a member that is online, or NULL. */
 static const char *node_differences_feature_set(const struct cluster_node *node)
 {
-	if (!pacemaker_node_is_member(node->pcmk) || node->pcmk->online != TRI_TRUE ||
-	    node->pcmk->pending == TRI_TRUE)
+	if (!pacemaker_node_is_member(node->pcmk) || !pacemaker_node_has_joined(node->pcmk))
 		return NULL;
 	return node->pcmk->feature_set;
 }

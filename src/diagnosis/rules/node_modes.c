@@ -84,7 +84,7 @@ static size_t node_modes_maintained_with(const struct rule_context *ctx, size_t 
 		return PROBLEM_NO_CAUSE;
 	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		return rules_first(ctx, PROBLEM_MAINTENANCE_MODE);
-	return hops_on(ctx, HOP_NODE, resource_facts_node_of(&ctx->pacemaker->resources[resource]),
+	return hops_on(ctx, HOP_NODE, pacemaker_first_node(&ctx->pacemaker->resources[resource]),
 		       PROBLEM_NODE_MAINTENANCE);
 }
 
@@ -95,7 +95,7 @@ static bool node_modes_is_left_alone(const struct rule_context *ctx, size_t i)
 	int32_t up = resource == CLUSTER_NONE ? -1 : (int32_t)resource;
 	for (; up >= 0; up = ctx->pacemaker->resources[up].parent) {
 		const struct cib_resource *r = ctx->cluster->resources[up].cib;
-		if (r != NULL && value_tri(cib_value(&r->meta, "is-managed")) == TRI_FALSE)
+		if (value_tri(cib_meta(r, "is-managed")) == TRI_FALSE)
 			return true;
 	}
 	return false;

@@ -248,7 +248,7 @@ static const struct opinion *nodes_find_silent(const struct rule_context *ctx, s
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	for (size_t k = 0; k < snapshot->opinion_count; k++) {
 		const struct snapshot_source *source = &snapshot->opinions[k];
-		if (visibility_is_current(source) && source->section != NULL &&
+		if (visibility_has_current_data(source) &&
 		    source->section->data.opinion->corosync == NULL &&
 		    map_get(&ctx->cluster->names, source->name) == i)
 			return source->section->data.opinion;
@@ -318,8 +318,7 @@ static void nodes_add_unclean(struct rule_context *ctx, size_t i)
 		if (isolation_of(ctx->cluster, node).kind != ISOLATION_NONE) {
 			p->statement.why =
 				rules_words(ctx, "it is running in another corosync partition",
-					    p->statement.why == NULL ? "" : "; ",
-					    text_or(p->statement.why, ""));
+					    arena_prefixed(ctx->scratch, "; ", p->statement.why));
 			p->statement.whys = NULL;
 		}
 		hops_attach(ctx, p, hops_get(ctx, HOP_FENCING, ""));
@@ -355,8 +354,7 @@ void rule_node_unclean(struct rule_context *ctx)
 	if (ctx->starting)
 		return;
 	for (size_t i = 0; i < ctx->cluster->node_count; i++) {
-		const struct pcmk_node *node = ctx->cluster->nodes[i].pcmk;
-		if (node != NULL && node->unclean == TRI_TRUE)
+		if (pacemaker_node_is_unclean(ctx->cluster->nodes[i].pcmk))
 			nodes_add_unclean(ctx, i);
 	}
 }
@@ -569,7 +567,7 @@ static const struct remedy_step *nodes_offline_step(struct rule_context *ctx,
 	/* Another start would end like the last one. */
 	if (problem_has_fact(p, GRADE_PLANNED) && nodes_went_soon(ctx, node))
 		return rules_look_on(ctx, node->name, "systemctl", "status", "pacemaker");
-	if (node->pcmk == NULL || ctx->pacemaker == NULL)
+	if (node->pcmk == NULL)
 		return rules_look_on(ctx, node->name, "systemctl", "status", "corosync",
 				     "pacemaker");
 	if (problem_has_fact(p, GRADE_PLANNED))
@@ -754,8 +752,7 @@ void rule_node_offline(struct rule_context *ctx)
 static bool nodes_is_same_host(const struct hap_row *a, const struct hap_row *b)
 {
 	char hosts[2][NAMES_MAX];
-	return a->texts[HAP_ADDR] != NULL && b->texts[HAP_ADDR] != NULL &&
-	       address_host(a->texts[HAP_ADDR], hosts[0], sizeof(hosts[0])) &&
+	return address_host(a->texts[HAP_ADDR], hosts[0], sizeof(hosts[0])) &&
 	       address_host(b->texts[HAP_ADDR], hosts[1], sizeof(hosts[1])) &&
 	       strcmp(hosts[0], hosts[1]) == 0;
 }

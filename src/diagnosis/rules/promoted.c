@@ -149,8 +149,8 @@ static void promoted_explain_ban(struct rule_context *ctx, struct problem *p,
 static int8_t promoted_has_score(const struct rule_context *ctx, const struct pcmk_resource *r)
 {
 	const char *name = arena_printf(ctx->scratch, "master-%s", resource_facts_base(ctx, r->id));
-	size_t at = map_get(&ctx->cluster->names, resource_facts_node_of(r));
-	const struct pcmk_node *node = at == MAP_NONE ? NULL : ctx->cluster->nodes[at].pcmk;
+	const struct pcmk_node *node =
+		cluster_pacemaker_node(ctx->cluster, pacemaker_first_node(r));
 	bool read = node != NULL && (node->attribute_count > 0 || rules_cib(ctx) != NULL);
 	if (!read || node->type == PCMK_NODE_BUNDLE)
 		return TRI_UNKNOWN;
@@ -159,7 +159,7 @@ static int8_t promoted_has_score(const struct rule_context *ctx, const struct pc
 		/* "master-db:0" for a unique clone, and up to 1.1.7 for each */
 		if (text_has_prefix(a->name, name) &&
 		    (a->name[strlen(name)] == '\0' || a->name[strlen(name)] == ':'))
-			return a->value != NULL && a->value[0] != '-' ? TRI_TRUE : TRI_FALSE;
+			return tri_of(a->value != NULL && a->value[0] != '-');
 	}
 	return TRI_FALSE;
 }
@@ -240,7 +240,7 @@ static void promoted_add_left_unpromoted(struct rule_context *ctx, size_t unit, 
 	const struct pcmk_resource *follower = &ctx->pacemaker->resources[leaf];
 	const char *id = resource_facts_id(&ctx->pacemaker->resources[unit]);
 	size_t cause =
-		hops_on(ctx, HOP_NODE, resource_facts_node_of(follower), PROBLEM_NODE_MAINTENANCE);
+		hops_on(ctx, HOP_NODE, pacemaker_first_node(follower), PROBLEM_NODE_MAINTENANCE);
 	if (rules_has(ctx, PROBLEM_MAINTENANCE_MODE))
 		cause = rules_first(ctx, PROBLEM_MAINTENANCE_MODE);
 	/* Nobody has configured that: the resource is blocked until its failure is cleaned up. */

@@ -213,8 +213,7 @@ static struct entity proxy_views_entity(struct rule_context *ctx, const struct c
 	}
 	entity.kind = row->type == HAP_SERVER ? ENTITY_SERVER : ENTITY_LISTENER;
 	entity.name = proxy_views_server_subject(ctx, row);
-	if (proxy->node != CLUSTER_NONE)
-		entity.node = ctx->cluster->nodes[proxy->node].name;
+	entity.node = cluster_node_name(ctx->cluster, proxy->node);
 	return entity;
 }
 
@@ -327,16 +326,12 @@ const char *proxy_views_check_text(struct rule_context *ctx, const struct hap_ro
 	if (same_text(status, "L7STS") && row->numbers[HAP_CHECK_CODE] > 0 &&
 	    text == row->texts[HAP_CHECK_DESC])
 		text = rules_text(ctx, "status %d", (int)row->numbers[HAP_CHECK_CODE]);
-	if (text != NULL)
-		text += strspn(text, " ");
-	bool coded = !text_is_empty(status);
-	bool worded = !text_is_empty(text);
-	if (!coded && !worded)
-		return "";
-	if (coded && worded && strcmp(status, text) == 0)
-		worded = false;
-	return rules_words(ctx, coded ? status : "", coded && worded ? ", " : "",
-			   worded ? text : "");
+	status = text_or(status, "");
+	text = text_or(text, "");
+	text += strspn(text, " ");
+	if (text[0] == '\0' || same_text(status, text))
+		return rules_words(ctx, status);
+	return rules_words(ctx, status, status[0] == '\0' ? "" : ", ", text);
 }
 
 bool proxy_views_do_servers_refuse(const struct rule_context *ctx, const struct problem *p)
@@ -493,7 +488,7 @@ bool proxy_views_show_rule(struct rule_context *ctx, struct problem *p)
 	if (conf == NULL || conf->rule.frontend == NULL)
 		return false;
 	const struct network_rule *rule = &conf->rule;
-	const char *key = rule->key == NULL ? "" : rules_words(ctx, " ", rule->key);
+	const char *key = arena_prefixed(ctx->scratch, " ", rule->key);
 	const char *route = rule->condition == NULL
 				    ? rules_words(ctx, "a use_backend rule of ", rule->frontend)
 				    : rules_words(ctx, "\"use_backend ... ", rule->condition,

@@ -91,13 +91,14 @@ static struct unseen quorum_find_unseen(struct rule_context *ctx)
 			unseen.seen += node->coro != NULL || member;
 			continue;
 		}
-		unseen.first = count == 0 ? node->name : unseen.first;
-		unseen.second = count == 1 ? node->name : unseen.second;
 		all[count++] = node->name;
 	}
 	unseen.all = (struct names){ all, count };
-	if (count > 0)
-		unseen.words = quorum_label(ctx, unseen.first);
+	if (count == 0)
+		return unseen;
+	unseen.first = all[0];
+	unseen.second = count > 1 ? all[1] : NULL;
+	unseen.words = quorum_label(ctx, unseen.first);
 	if (count == 2)
 		unseen.words =
 			rules_words(ctx, unseen.words, " and ", quorum_label(ctx, unseen.second));
@@ -120,19 +121,12 @@ static const char *quorum_name(const struct rule_context *ctx, const struct coro
 	return ctx->cluster->nodes[quorum_find_node(ctx, coro)].name;
 }
 
-/* The node that was queried, according to corosync, or CLUSTER_NONE. */
-static size_t quorum_node_here(const struct rule_context *ctx)
+/* The name of the node that was queried, according to corosync, or NULL. */
+static const char *quorum_here(const struct rule_context *ctx)
 {
 	const struct coro_node *here =
 		ctx->corosync == NULL ? NULL : corosync_local_node(ctx->corosync);
-	return here == NULL ? CLUSTER_NONE : quorum_find_node(ctx, here);
-}
-
-/* The name of the node that was queried, or NULL. */
-static const char *quorum_here(const struct rule_context *ctx)
-{
-	size_t here = quorum_node_here(ctx);
-	return here == CLUSTER_NONE ? NULL : ctx->cluster->nodes[here].name;
+	return here == NULL ? NULL : quorum_name(ctx, here);
 }
 
 const char *quorum_name_here(const struct rule_context *ctx)
@@ -287,9 +281,9 @@ static struct statement quorum_describe_loss(struct rule_context *ctx, const cha
 			statement.reason = "cut off from a larger corosync partition";
 		/* This node's own network is broken, and it may be fenced while somebody is logged in. */
 		if (quorum_may_be_fenced(ctx, policy, unseen))
-			statement.then =
-				rules_words(ctx, text_or(follows, ""), follows == NULL ? "" : "; ",
-					    quorum_name_here(ctx), " may be fenced");
+			statement.then = rules_words(
+				ctx, arena_join(ctx->scratch, follows, "; ", quorum_name_here(ctx)),
+				" may be fenced");
 	}
 	return statement;
 }
@@ -314,15 +308,15 @@ static void quorum_suggest_steps(struct rule_context *ctx, struct problem *p,
 		p->advice.first = rules_look_on(ctx, other, "corosync-quorumtool", "-s");
 	if (address == NULL && p->advice.first == NULL)
 		p->advice.first = rules_look(ctx, "corosync-cfgtool", "-s");
-	if (corosync_waits_for_all(ctx->corosync) && quorum_answering_node(ctx, unseen) != NULL) {
-		p->advice.then = rules_manual_step(ctx, "repair the network between the nodes");
-		return;
-	}
-	if (corosync_waits_for_all(ctx->corosync)) {
-		p->advice.then =
-			rules_after(ctx, "power off the missing nodes, VERIFY that they are off",
-				    rules_run(ctx, REMEDY_RISK_DATA, NULL, "corosync-cmapctl", "-s",
-					      "quorum.cancel_wait_for_all", "u8", "1"));
+	if (corosync_waits_for_all(c)) {
+		if (quorum_answering_node(ctx, unseen) != NULL)
+			p->advice.then =
+				rules_manual_step(ctx, "repair the network between the nodes");
+		else
+			p->advice.then = rules_after(
+				ctx, "power off the missing nodes, VERIFY that they are off",
+				rules_run(ctx, REMEDY_RISK_DATA, NULL, "corosync-cmapctl", "-s",
+					  "quorum.cancel_wait_for_all", "u8", "1"));
 		return;
 	}
 	const struct remedy_step *look =
@@ -555,9 +549,11 @@ struct peer_links {
 /* Whether there are links to check. If corosync could not list them, the rule counts as skipped. */
 static bool quorum_has_links(struct rule_context *ctx)
 {
-	if (ctx->corosync != NULL && ctx->corosync->links_known != TRI_TRUE)
+	if (ctx->corosync == NULL)
+		return false;
+	if (ctx->corosync->links_known != TRI_TRUE)
 		rules_skip(ctx);
-	return ctx->corosync != NULL && ctx->corosync->links_known == TRI_TRUE;
+	return ctx->corosync->links_known == TRI_TRUE;
 }
 
 /* One item for each node, and a last one for links that name no peer. */
@@ -646,8 +642,8 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 	if (p == NULL)
 		return;
 	p->statement = (struct statement){
-		.name = rules_text(ctx, "link %d%s%s", link->id, to == NULL ? "" : " to ",
-				   text_or(to, "")),
+		.name = rules_text(ctx, "link %d%s", link->id,
+				   arena_prefixed(ctx->scratch, " to ", to)),
 		.verb = VERB_IS,
 		.state = "down",
 		.is_effect = true,
@@ -656,8 +652,8 @@ static void quorum_add_link(struct rule_context *ctx, const struct coro_link *li
 				   : rules_text(ctx, "%zu links left", left),
 	};
 	p->short_title = to == NULL ? NULL : rules_text(ctx, "%s: LINK %d DOWN", to, link->id);
-	p->evidence = rules_text(ctx, "corosync: link %d%s%s: %s", link->id,
-				 link->address == NULL ? "" : " ", text_or(link->address, ""),
+	p->evidence = rules_text(ctx, "corosync: link %d%s: %s", link->id,
+				 arena_prefixed(ctx->scratch, " ", link->address),
 				 text_or(link->status, "not connected"));
 	p->advice.first = link->address == NULL ? rules_look(ctx, "corosync-cfgtool", "-s")
 						: rules_look(ctx, "ping", "-c", "3", link->address);

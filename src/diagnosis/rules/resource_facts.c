@@ -47,11 +47,6 @@ const char *resource_facts_unit_id(const struct rule_context *ctx, size_t i)
 	return resource_facts_id(&ctx->pacemaker->resources[pcmk_unit(ctx->pacemaker, i)]);
 }
 
-const char *resource_facts_node_of(const struct pcmk_resource *r)
-{
-	return r->node_count == 0 ? NULL : r->nodes[0];
-}
-
 size_t resource_facts_first_member(const struct rule_context *ctx, size_t i)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
@@ -86,7 +81,7 @@ struct problem *resource_facts_add_leaf(struct rule_context *ctx, size_t i)
 	const struct entity about = {
 		.kind = ENTITY_RESOURCE,
 		.name = resource_facts_id(r),
-		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : resource_facts_node_of(r),
+		.node = pcmk_unit(ctx->pacemaker, i) == i ? NULL : pacemaker_first_node(r),
 	};
 	return rules_add_about(ctx, resource_facts_instance(ctx, i), about);
 }
@@ -253,7 +248,7 @@ const struct remedy_step *resource_facts_manage_step(struct rule_context *ctx, s
 
 const char *resource_facts_exit_reason(const struct pcmk_failure *failure)
 {
-	return text_or(failure->exit_reason, "")[0] == '\0' ? NULL : failure->exit_reason;
+	return text_if_empty(failure->exit_reason, NULL);
 }
 
 const char *resource_facts_failure_reason(struct rule_context *ctx,
@@ -263,8 +258,8 @@ const char *resource_facts_failure_reason(struct rule_context *ctx,
 		return NULL;
 	const char *reason = resource_facts_exit_reason(failure);
 	return rules_words(ctx, text_or(failure->task, "an action"), ": ",
-			   pcmk_failure_result(failure), reason == NULL ? "" : ", ",
-			   text_or(reason, ""));
+			   pcmk_failure_result(failure),
+			   arena_prefixed(ctx->scratch, ", ", reason));
 }
 
 static bool resource_facts_is_abnormal(const struct pcmk_resource *r)
@@ -288,7 +283,7 @@ void resource_facts_prepare_leaves(struct rule_context *ctx)
 		if (pcmk_is_leaf(r) && resource_facts_is_abnormal(r))
 			ctx->resources.abnormal[ctx->resources.abnormal_count++] = (uint32_t)i;
 		/* Inside another resource, which only a broken document has, it is a part of that one. */
-		if (r->parent >= 0 || (r->kind != PCMK_CLONE && r->kind != PCMK_BUNDLE))
+		if (r->parent >= 0 || !pacemaker_has_instances(r->kind))
 			continue;
 		ctx->resources.units =
 			arena_grow(ctx->scratch, ctx->resources.units, ctx->resources.unit_count,
@@ -468,7 +463,7 @@ bool resource_facts_was_down(const struct rule_context *ctx, const char *subject
 						   PROBLEM_RESOURCE_NOT_PROMOTED,
 						   PROBLEM_RESOURCE_FAILED,
 						   PROBLEM_RESOURCE_BLOCKED };
-	for (size_t i = 0; ctx->history != NULL && i < ARRAY_SIZE(codes); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(codes); i++) {
 		if (rules_was_reported(ctx, codes[i], subject))
 			return true;
 	}

@@ -17,9 +17,6 @@ const char *resource_facts_id(const struct pcmk_resource *resource);
 /* The name of the outermost clone or bundle around resource `i`, else its own. */
 const char *resource_facts_unit_id(const struct rule_context *ctx, size_t i);
 
-/* The first node that a resource is on, or NULL. */
-const char *resource_facts_node_of(const struct pcmk_resource *r);
-
 /* The first member of the group that resource `i` is in; `i` if it is in none. */
 size_t resource_facts_first_member(const struct rule_context *ctx, size_t i);
 

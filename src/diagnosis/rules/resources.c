@@ -46,7 +46,7 @@ static const struct pcmk_failure *resources_find_failure(const struct rule_conte
 							 size_t leaf)
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
-	const char *node = resource_facts_node_of(&all[leaf]);
+	const char *node = pacemaker_first_node(&all[leaf]);
 	const struct pcmk_failure *own = resource_facts_failure(ctx, all[leaf].id, node);
 	struct replica replica;
 	if (own != NULL || !bundle_replica(ctx->pacemaker, leaf, &replica) ||
@@ -86,7 +86,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	    resource_facts_other_replica_serves(ctx, i))
 		grade_note(p, GRADE_SERVED);
 	resource_facts_grade_fence_device(p, r);
-	p->node = resource_facts_node_of(r);
+	p->node = pacemaker_first_node(r);
 	p->statement =
 		(struct statement){ .name = resource_facts_id(r),
 				    .verb = VERB_HAS,
@@ -100,7 +100,7 @@ static void resources_add_failed(struct rule_context *ctx, size_t i, bool down)
 	p->evidence = rules_text(ctx, "pacemaker: %s failed=true%s role=%s", resource_facts_id(r),
 				 ignored ? " failure_ignored=true" : "", pcmk_role_name(r->role));
 	p->advice.first = resource_facts_next_step(ctx, r->id, true);
-	next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
+	next_step_offer_fix(ctx, p, r->id, pacemaker_first_node(r), failure);
 	if (failure != NULL)
 		p->since_ms = failure->last_change.ms;
 	service_path_grade_resource(ctx, p, i);
@@ -130,14 +130,13 @@ static bool resources_is_reported_down(const struct rule_context *ctx, size_t i)
 void rule_resource_failed(struct rule_context *ctx)
 {
 	for (size_t k = 0; k < ctx->resources.abnormal_count; k++) {
-		const struct pcmk_resource *r =
-			&ctx->pacemaker->resources[ctx->resources.abnormal[k]];
-		bool down = r->failed == TRI_TRUE &&
-			    resources_is_reported_down(ctx, ctx->resources.abnormal[k]);
-		if (r->failed == TRI_TRUE &&
-		    !resource_facts_is_unseen_replica(ctx, ctx->resources.abnormal[k]) &&
-		    (!down || resource_facts_failure(ctx, r->id, NULL) != NULL))
-			resources_add_failed(ctx, ctx->resources.abnormal[k], down);
+		const size_t i = ctx->resources.abnormal[k];
+		const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
+		if (r->failed != TRI_TRUE || resource_facts_is_unseen_replica(ctx, i))
+			continue;
+		const bool down = resources_is_reported_down(ctx, i);
+		if (!down || resource_facts_failure(ctx, r->id, NULL) != NULL)
+			resources_add_failed(ctx, i, down);
 	}
 }
 
@@ -164,7 +163,7 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	grade_note(p, GRADE_PLANNED);
-	p->node = resource_facts_node_of(r);
+	p->node = pacemaker_first_node(r);
 	p->statement =
 		(struct statement){ .name = resource_facts_id(r),
 				    .verb = VERB_IS,
@@ -193,7 +192,7 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 {
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[i];
 	size_t ticket = r->failed == TRI_TRUE ? PROBLEM_NO_CAUSE : resources_frozen_by(ctx, i);
-	p->node = resource_facts_node_of(r);
+	p->node = pacemaker_first_node(r);
 	p->statement = (struct statement){
 		.name = resource_facts_id(r),
 		.verb = VERB_IS,
@@ -202,7 +201,7 @@ static bool resources_describe_blocked(struct rule_context *ctx, struct problem 
 		.why = "manual cleanup required",
 
 		.then = resources_blocked_until(
-			ctx, i, resource_facts_failure(ctx, r->id, resource_facts_node_of(r)))
+			ctx, i, resource_facts_failure(ctx, r->id, pacemaker_first_node(r)))
 	};
 	p->evidence = rules_text(ctx, "pacemaker: %s blocked=true role=%s", resource_facts_id(r),
 				 pcmk_role_name(r->role));
@@ -231,11 +230,11 @@ void rule_resource_blocked(struct rule_context *ctx)
 			continue;
 		resource_facts_grade_fence_device(p, r);
 		const struct pcmk_failure *failure =
-			resource_facts_failure(ctx, r->id, resource_facts_node_of(r));
+			resource_facts_failure(ctx, r->id, pacemaker_first_node(r));
 		if (resources_describe_blocked(ctx, p, i))
-			next_step_offer_fix(ctx, p, r->id, resource_facts_node_of(r), failure);
+			next_step_offer_fix(ctx, p, r->id, pacemaker_first_node(r), failure);
 		else
-			next_step_offer_known(ctx, p, r->id, resource_facts_node_of(r), failure);
+			next_step_offer_known(ctx, p, r->id, pacemaker_first_node(r), failure);
 		if (r->parent >= 0) /* a group waits for its member that is blocked */
 			hops_relate(ctx, p->hop, IN_GROUP, HOP_RESOURCE,
 				    ctx->pacemaker->resources[r->parent].id);
@@ -345,9 +344,9 @@ static void resources_add_unmanaged_count(struct rule_context *ctx, size_t count
 						   text_or(node, ""));
 	if (p == NULL)
 		return;
-	p->statement.state = rules_text(ctx, "%zu resource%s%s%s %s unmanaged as a result", count,
-					text_plural(count), node == NULL ? "" : " on ",
-					text_or(node, ""), count == 1 ? "is" : "are");
+	p->statement.state = rules_text(
+		ctx, "%zu resource%s%s %s unmanaged as a result", count, text_plural(count),
+		arena_prefixed(ctx->scratch, " on ", node), count == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "pacemaker: %zu resources managed=false", count);
 	p->kind = PROBLEM_SIGN; /* of the maintenance, and adds nothing to it */
 }
@@ -358,8 +357,10 @@ static void resources_describe_role(struct rule_context *ctx, struct problem *p,
 	enum pcmk_role role = placement_role(ctx->cluster, whole, NULL);
 	bool leads_none = role == PCMK_ROLE_UNPROMOTED &&
 			  all[pcmk_unit(ctx->pacemaker, whole)].promotable == TRI_TRUE;
-	if (role == PCMK_ROLE_STOPPED || leads_none)
-		p->statement.then = leads_none ? "no instance is promoted" : "it is not running";
+	if (leads_none)
+		p->statement.then = "no instance is promoted";
+	else if (role == PCMK_ROLE_STOPPED)
+		p->statement.then = "it is not running";
 }
 
 static bool resources_is_blocked(const struct pacemaker *pacemaker, size_t whole)

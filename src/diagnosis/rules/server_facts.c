@@ -97,15 +97,14 @@ const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size
 	const char *port = server_facts_check_port(ctx, server);
 	char host[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
-	if (address == NULL || port == NULL || !address_host(address, host, sizeof(host)) ||
-	    !address_key(host, key))
+	if (port == NULL || !address_host(address, host, sizeof(host)) || !address_key(host, key))
 		return NULL;
 	const char *checker = server_facts_checker(ctx, server);
 	const char *status = server->row->texts[HAP_CHECK_STATUS];
 	const char *at_host = rules_words(
 		ctx, strchr(host, ':') == NULL ? host : rules_words(ctx, "[", host, "]"), ":",
 		port);
-	if (status != NULL && strncmp(status, "L6", 2) == 0)
+	if (text_has_prefix(status, "L6"))
 		return rules_look_on(ctx, checker, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
 		return server_facts_answer_step(ctx, server, host, at_host);
@@ -129,25 +128,26 @@ static const char *server_facts_unit_text(struct rule_context *ctx,
 					  bool is_rejected, bool is_suspended)
 {
 	char ago[64] = "";
-	if (service->found == SERVICE_LISTENS && !service_is_down(service) && !is_rejected &&
-	    !is_suspended)
+	const bool is_up = !service_is_down(service);
+	const bool is_listening = is_up && service->found == SERVICE_LISTENS;
+	if (is_listening && !is_rejected && !is_suspended)
 		return NULL;
-	if (service_is_down(service) && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
+	if (!is_up && service->since_ms > 0 && service->since_ms <= ctx->now_ms)
 		clock_ago(ctx->now_ms - service->since_ms, ago, sizeof(ago));
 	const char *when = "";
 	if (ago[0] != '\0' && same_text(service->active, "activating"))
 		when = rules_words(ctx, " (last change ", ago, " ", clock_ago_word(), ")");
 	else if (ago[0] != '\0')
 		when = rules_words(ctx, " ", ago, " ", clock_ago_word());
-	if (is_rejected && service->found == SERVICE_LISTENS && !service_is_down(service))
+	if (is_rejected && is_listening)
 		when = " but failing its health check";
 	const char *state = service_state_text(service);
 	const char *child = profile_child_of_unit(service->unit);
 	if (child != NULL && service->found != SERVICE_LISTENS && service->shares.count > 0 &&
-	    !service_is_down(service))
+	    is_up)
 		state = rules_words(ctx, "is up, but ", child, " is not running");
 	/* systemd calls a unit active while its process is stopped by a signal. */
-	if (is_suspended && !service_is_down(service)) {
+	if (is_suspended && is_up) {
 		state = "is suspended";
 		when = "";
 	}

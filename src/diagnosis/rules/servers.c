@@ -156,7 +156,7 @@ static const char *servers_only_daemon(struct rule_context *ctx, const struct cl
 		const struct node_service *unit =
 			triage_server(c, server, ctx->now_ms, ctx->scratch).unit;
 		const char *name = unit == NULL ? NULL : service_name(unit, ctx->arena);
-		if (name == NULL || (only != NULL && !same_text(only, name)))
+		if (name == NULL || !same_or_any(only, name))
 			return NULL;
 		only = name;
 	}

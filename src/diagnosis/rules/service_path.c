@@ -637,7 +637,7 @@ static size_t service_path_find_failed_holder(const struct rule_context *ctx, ui
 	const struct path *path = ctx->path;
 	const uint32_t holder = path_find_on_chain(path, service, HOP_HAPROXY);
 	const struct cluster *c = ctx->cluster;
-	const char *node = holder == PATH_NONE ? NULL : path_node_name(path, holder);
+	const char *node = path_node_name(path, holder);
 	for (size_t i = 0; node != NULL && i < c->balancer_count; i++) {
 		const struct pcmk_resource *leaf = c->resources[c->balancers[i]].pcmk;
 		const uint32_t hop = hops_lookup(ctx, HOP_RESOURCE, leaf->id);
@@ -672,7 +672,7 @@ static size_t service_path_explain(const struct rule_context *ctx, uint32_t serv
 static bool service_path_is_cut_off(const struct path *path, const char *backend)
 {
 	const uint32_t service = path_service(path, backend);
-	return service != PATH_NONE && path_hop(path, service)->state == HOP_DOWN &&
+	return path_is_down(path, service) &&
 	       path_find_on_chain(path, service, HOP_ROUTE) != PATH_NONE &&
 	       path_find_on_chain(path, service, HOP_BACKEND) == PATH_NONE &&
 	       path_find_on_chain(path, service, HOP_FRONTEND) == PATH_NONE;

@@ -21,13 +21,12 @@
 static bool silence_is_reported(const struct rule_context *ctx, const char *host)
 {
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
-	const size_t node = map_get(&ctx->cluster->names, host);
-	const struct pcmk_node *pcmk = node == MAP_NONE ? NULL : ctx->cluster->nodes[node].pcmk;
+	const struct pcmk_node *pcmk = cluster_pacemaker_node(ctx->cluster, host);
 	bool is_any_read = false;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
 		const struct snapshot_source *source = &snapshot->sources[i];
 		is_any_read = is_any_read || visibility_is_current(source);
-		if (source->instance != NULL && host_is_same(source->instance, host) &&
+		if (host_is_same(source->instance, host) &&
 		    (visibility_has_failed(source) || visibility_is_stale(source)))
 			return true;
 	}
@@ -66,7 +65,7 @@ static void silence_add_at(struct rule_context *ctx, const char *host, const cha
 					   .location = location,
 					   .is_effect = true,
 					   .why = "problems there are not detected" };
-	p->evidence = rules_words(ctx, host, ": ", reason[0] == '\0' ? "no response" : reason);
+	p->evidence = rules_words(ctx, host, ": ", text_if_empty(reason, "no response"));
 }
 
 static void silence_add(struct rule_context *ctx, const char *host, const char *what,

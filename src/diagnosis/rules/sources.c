@@ -22,7 +22,7 @@
 
 static const char *sources_reason(const struct snapshot_source *source)
 {
-	return source->status.reason[0] == '\0' ? "reason unknown" : source->status.reason;
+	return text_if_empty(source->status.reason, "reason unknown");
 }
 
 static const char *sources_state_evidence(struct rule_context *ctx,
@@ -176,8 +176,7 @@ static bool sources_is_vip_known(const struct cluster *cluster)
 	for (size_t i = 0; i < network->vip_count; i++) {
 		const struct network_vip *vip = &network->vips[i];
 		if (vip->holding == HOLDING_ELSEWHERE || vip->holding == HOLDING_NONE ||
-		    (vip->holder != NULL && vip->frontends.count > 0 &&
-		     network_is_haproxy_down(vip->holder)))
+		    (vip->frontends.count > 0 && network_is_haproxy_down(vip->holder)))
 			return true;
 	}
 	return false;

@@ -347,7 +347,7 @@ static const char *stopped_find_hold(struct rule_context *ctx, struct problem *p
 {
 	const struct pcmk_resource *all = ctx->pacemaker->resources;
 	for (size_t i = resource_facts_first_member(ctx, leaf); i < leaf; i++) {
-		size_t n = map_get(&ctx->cluster->names, resource_facts_node_of(&all[i]));
+		size_t n = map_get(&ctx->cluster->names, pacemaker_first_node(&all[i]));
 		if (!pcmk_is_running(&all[i]) || n == MAP_NONE)
 			continue;
 		const char *held = no_node_explain_held(ctx, p, leaf, n);
@@ -386,15 +386,15 @@ static void stopped_describe_missing(struct rule_context *ctx, struct problem *p
 		const struct pcmk_resource *leaf = &ctx->pacemaker->resources[partial->leaf];
 		rules_concern(ctx, p, ENTITY_RESOURCE, leaf->id);
 		const char *hold = reason == NULL ? stopped_find_hold(ctx, p, partial->leaf) : NULL;
-		p->statement =
-			(struct statement){ .name = p->subject,
-					    .verb = VERB_IS,
-					    .state = "only partly running",
-					    .reason = reason,
-					    .why = rules_words(ctx, resource_facts_id(leaf),
-							       " is down on at least one node",
-							       hold == NULL ? "" : ": ",
-							       text_or(hold, "")) };
+		p->statement = (struct statement){
+			.name = p->subject,
+			.verb = VERB_IS,
+			.state = "only partly running",
+			.reason = reason,
+			.why = rules_words(ctx, resource_facts_id(leaf),
+					   " is down on at least one node",
+					   arena_prefixed(ctx->scratch, ": ", hold))
+		};
 		return;
 	}
 	const char *held = reason == NULL ? no_node_explain_held(ctx, p, partial->leaf, n) : NULL;
@@ -495,7 +495,7 @@ static bool stopped_add_lasting(struct rule_context *ctx, size_t i)
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, resource_facts_unit_id(ctx, i));
 	if (p == NULL)
 		return true;
-	p->node = resource_facts_node_of(r->pcmk);
+	p->node = pacemaker_first_node(r->pcmk);
 	p->statement = (struct statement){
 		.name = rules_words(ctx, "the ", noun, " of ", p->subject),
 		.verb = VERB_HAS,
@@ -518,8 +518,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 {
 	const char *id = resource_facts_unit_id(ctx, i);
 	const struct unit_work *work = work_unfinished(&ctx->work, id);
-	if ((work == NULL || !work->is_awaited) &&
-	    (ctx->history == NULL || !rules_was_reported(ctx, ctx->rule->id, id)))
+	if ((work == NULL || !work->is_awaited) && !rules_was_reported(ctx, ctx->rule->id, id))
 		return;
 	struct problem *p = rules_add(ctx, ENTITY_RESOURCE, id);
 	if (p == NULL)
@@ -540,7 +539,7 @@ static void stopped_add_starting(struct rule_context *ctx, size_t i)
 	else if (has_peer)
 		service_path_grade_resource(ctx, p, i);
 	if (is_served || has_peer) {
-		p->node = resource_facts_node_of(&ctx->pacemaker->resources[i]);
+		p->node = pacemaker_first_node(&ctx->pacemaker->resources[i]);
 		p->statement.location = p->node;
 		p->still_runs = true;
 	}

@@ -281,7 +281,7 @@ static struct impact user_impact_of_backends(struct rule_context *ctx, struct im
 		return impact;
 	}
 	impact.certainty = impact.servers_refuse ? IMPACT_LIKELY : IMPACT_POSSIBLE;
-	impact.node = read == CLUSTER_NONE ? NULL : c->nodes[read].name;
+	impact.node = cluster_node_name(c, read);
 	return impact;
 }
 

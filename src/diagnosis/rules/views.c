@@ -10,6 +10,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/text.h"
 #include "diagnosis/rules/context.h"
 #include "diagnosis/rules/list.h"
 #include "model/isolation.h"
@@ -57,7 +58,7 @@ static size_t find_camps(const struct rule_context *ctx, const struct aspect *as
 	for (size_t i = 0; i < snapshot->opinion_count; i++) {
 		const struct snapshot_source *source = &snapshot->opinions[i];
 		char scratch[WORDS_SIZE];
-		if (source->section == NULL || !visibility_is_current(source))
+		if (!visibility_has_current_data(source))
 			continue;
 		const struct opinion *opinion = source->section->data.opinion;
 		const char *words = opinion_describe(ctx->cluster, opinion, aspect->topic, scratch,
@@ -83,8 +84,8 @@ static const char *evidence(struct rule_context *ctx, const struct camp *camps, 
 {
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < count; i++)
-		bytes_printf(&text, "%s%s: %s", i > 0 ? "; " : "", camps[i].nodes.data,
-			     camps[i].words[0] == '\0' ? "none" : camps[i].words);
+		bytes_join(&text, "; ", "%s: %s", camps[i].nodes.data,
+			   text_if_empty(camps[i].words, "none"));
 	return arena_take(ctx->arena, &text);
 }
 

@@ -131,8 +131,8 @@ static const struct hap_row *vip_find_cut_off_server(const struct rule_context *
 	const struct cib_resource *conf = c->resources[vip->resource].cib;
 	int64_t bits;
 	/* The node has that problem only if all of its servers that are down share the link. */
-	if (!hops_node_has(ctx, vip->node, PROBLEM_LINK_DOWN) || conf == NULL ||
-	    !num_i64(text_or(cib_value(&conf->parameters, "cidr_netmask"), ""), 1, 128, &bits))
+	if (!hops_node_has(ctx, vip->node, PROBLEM_LINK_DOWN) ||
+	    !num_i64(cib_parameter(conf, "cidr_netmask"), 1, 128, &bits))
 		return NULL;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct hap_row *row = c->proxies[node->servers[i]].row;

@@ -158,7 +158,7 @@ static bool waiting_needs_problem(const struct rule_context *ctx)
 			       waiting_unit(ctx, &ctx->items[rules_root(ctx, i)]) != NULL;
 	if (unexplained != 1)
 		return unexplained > 1;
-	return ctx->history != NULL && rules_was_reported(ctx, ctx->rule->id, "");
+	return rules_was_reported(ctx, ctx->rule->id, "");
 }
 
 void rule_transition_running(struct rule_context *ctx)

@@ -171,9 +171,9 @@ static void awaited_add_probe(struct pacemaker_work *work, const struct pcmk_his
 		const struct pcmk_operation *op = &history->operations[i];
 		if (op->call >= 0 || !same_text(op->task, "probe"))
 			continue;
-		const struct cluster_node *node = cluster_node_find(work->cluster, history->node);
+		const struct pcmk_node *node = cluster_pacemaker_node(work->cluster, history->node);
 		const size_t leaf = cluster_resource_first(work->cluster, history->resource);
-		if (leaf != CLUSTER_NONE && node != NULL && pacemaker_node_is_online(node->pcmk))
+		if (leaf != CLUSTER_NONE && pacemaker_node_is_online(node))
 			awaited_add_operation(work, leaf, AWAITED_PROBE, history->node);
 		return;
 	}
@@ -205,7 +205,7 @@ void awaited_find(struct pacemaker_work *work)
 		if (pcmk_is_under_way(r) && r->id != NULL && !c->resources[i].is_lost &&
 		    !pending_is_abandoned(c, i))
 			awaited_add_operation(work, i, awaited_task_of(r->role),
-					      r->node_count == 0 ? NULL : r->nodes[0]);
+					      pacemaker_first_node(r));
 	}
 	for (size_t i = 0; i < c->pacemaker->history_count; i++)
 		awaited_add_probe(work, &c->pacemaker->history[i]);

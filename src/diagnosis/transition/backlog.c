@@ -146,11 +146,11 @@ static uint32_t backlog_count_promotions(const struct cluster *c, size_t unit)
 static bool backlog_is_leaving(const struct cluster *c, size_t leaf)
 {
 	const struct pcmk_resource *r = c->resources[leaf].pcmk;
-	const struct cluster_node *node = cluster_node_find(c, bundle_host(c, r->nodes[0]));
-	if (r->managed == TRI_FALSE || r->blocked == TRI_TRUE || node == NULL || node->pcmk == NULL)
+	const struct pcmk_node *node = cluster_pacemaker_node(c, bundle_host(c, r->nodes[0]));
+	if (r->managed == TRI_FALSE || r->blocked == TRI_TRUE || node == NULL)
 		return false;
-	return pcmk_is_kept_stopped(c->pacemaker, leaf) || node->pcmk->standby == TRI_TRUE ||
-	       node->pcmk->shutdown == TRI_TRUE;
+	return pcmk_is_kept_stopped(c->pacemaker, leaf) || node->standby == TRI_TRUE ||
+	       node->shutdown == TRI_TRUE;
 }
 
 /* Notes what runs, and counts the stops that are certain to come. */
