@@ -59,7 +59,7 @@ static bool is_noted(const struct journal_entry *entry, const char *instance)
 {
 	for (size_t i = 0; i < entry->place_count; i++) {
 		const char *noted = entry->places[i].instance;
-		if (noted == instance || (noted != NULL && same_text(noted, instance)))
+		if (same_or_none(noted, instance))
 			return true;
 	}
 	return false;

@@ -14,8 +14,7 @@
 const char *progress_busy_node(const struct cluster *cluster, const struct pcmk_resource *r)
 {
 	for (size_t n = 0; pcmk_is_under_way(r) && n < r->node_count; n++) {
-		const struct cluster_node *on = cluster_node_find(cluster, r->nodes[n]);
-		if (on != NULL && pacemaker_node_is_online(on->pcmk))
+		if (pacemaker_node_is_online(cluster_pacemaker_node(cluster, r->nodes[n])))
 			return r->nodes[n];
 	}
 	return NULL;

@@ -664,8 +664,7 @@ static const char *run_find_unproven(const struct action_run *run, const struct 
 /* Adds to the outcome something that remains as it is, although the action has worked. */
 static void run_note_kept(struct action_run *run, const char *text)
 {
-	run->kept = arena_printf(run->arena, "%s%s%s", text_or(run->kept, ""),
-				 run->kept == NULL ? "" : "; ", text);
+	run->kept = arena_join(run->arena, run->kept, "; ", text);
 }
 
 static void run_proven(void *user, const struct service_verify_result *result)

@@ -476,8 +476,7 @@ static uint32_t service_verify_find_broken(const struct path *path, uint32_t ser
 	/* A stopped VIP hides the state of what is behind it. */
 	const uint32_t route = path_find_on_chain(path, service, HOP_ROUTE);
 	const uint32_t backend = path_needed(path, route, HOP_BACKEND);
-	if (backend != PATH_NONE && path_hop(path, backend)->state == HOP_DOWN &&
-	    !service_verify_is_held(path, backend))
+	if (path_is_down(path, backend) && !service_verify_is_held(path, backend))
 		return backend;
 	return PATH_NONE;
 }
@@ -784,7 +783,7 @@ static enum service_verify_verdict service_verify_judge(struct service_verify *v
 	if (service_verify_is_unseen(path, service))
 		return service_verify_give_up(verify, path->cluster, s->name);
 	const struct hop *hop = path_hop(path, service);
-	uint32_t broken = hop->state == HOP_DOWN && !hop->probable ? service : PATH_NONE;
+	uint32_t broken = path_is_surely_down(hop) ? service : PATH_NONE;
 	if (broken != PATH_NONE && s->is_target) {
 		broken = service_verify_find_broken(path, service);
 		if (broken == PATH_NONE)

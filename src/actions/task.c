@@ -478,7 +478,7 @@ bool task_wants_reason(const struct task *task)
 
 void task_set_reason(struct task *task, const char *reason)
 {
-	task->reason = text_is_empty(reason) ? NULL : arena_strdup(task->arena, reason);
+	task->reason = arena_strdup(task->arena, text_if_empty(reason, NULL));
 }
 
 bool task_is_named(const struct task *task, const char *word)

@@ -55,7 +55,7 @@ static bool temp_change_notes_is_node_down(const struct cluster *c,
 {
 	const struct pcmk_node *node =
 		server->node == CLUSTER_NONE ? NULL : c->nodes[server->node].pcmk;
-	return node != NULL && (node->online == TRI_FALSE || node->unclean == TRI_TRUE);
+	return pacemaker_node_is_offline(node) || pacemaker_node_is_unclean(node);
 }
 
 static bool temp_change_notes_is_reported(const struct problems *problems, const char *server)

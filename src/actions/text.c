@@ -303,8 +303,7 @@ static void text_add_dependents(const struct plan *plan, const struct preview *p
 		if (dependent->probable != probable)
 			continue;
 		services[names.count++] = dependent->service;
-		needs = needs == NULL || strcmp(needs, dependent->needs) == 0 ? dependent->needs
-									      : "these backends";
+		needs = same_or_any(needs, dependent->needs) ? dependent->needs : "these backends";
 	}
 	if (needs == NULL)
 		return;

@@ -295,10 +295,8 @@ static bool verify_awaits_membership(const struct verification *verification,
 		const struct condition *c = verification->options.conditions[i];
 		if (c->kind == CONDITION_ONLINE && !verify_holds(verification, cluster, c))
 			return true;
-		if (c->kind != CONDITION_FENCED)
-			continue;
-		const struct cluster_node *node = cluster_node_find(cluster, c->name);
-		if (node != NULL && pacemaker_node_is_online(node->pcmk))
+		if (c->kind == CONDITION_FENCED &&
+		    pacemaker_node_is_online(cluster_pacemaker_node(cluster, c->name)))
 			return true;
 	}
 	return false;

@@ -41,7 +41,7 @@ static const char *assess_property(const struct cluster *cluster, const struct s
 {
 	if (strcmp(change->name, name) == 0)
 		return change->value;
-	return cluster->cib == NULL ? NULL : cib_value(&cluster->cib->properties, name);
+	return cib_property(cluster->cib, name);
 }
 
 /* Whether fencing is enabled after the change. The property's new name applies if Pacemaker knows it, then its old name, then the default. */

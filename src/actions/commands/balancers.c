@@ -185,7 +185,7 @@ struct traffic {
 
 static const char *balancers_append(struct plan *plan, const char *list, const char *item)
 {
-	return list == NULL ? item : arena_printf(plan->arena, "%s, %s", list, item);
+	return arena_join(plan->arena, list, ", ", item);
 }
 
 /* `sure`: lists the addresses that certainly lead to HAProxy, else all on a node with a HAProxy. */
@@ -257,7 +257,7 @@ static void balancers_note_addresses(const struct cluster *cluster, struct plan 
 
 static bool balancers_is_same_haproxy(const struct hap_info *a, const struct hap_info *b)
 {
-	return a->processes == b->processes && a->node != NULL && same_text(a->node, b->node) &&
+	return a->processes == b->processes && same_text(a->node, b->node) &&
 	       llabs(a->uptime_s - b->uptime_s) <= START_SLACK_S;
 }
 

@@ -175,8 +175,7 @@ static bool is_node_empty(const struct cluster *cluster, const char *node)
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		for (size_t n = 0; pcmk_is_leaf(r) && pcmk_is_running(r) && n < r->node_count;
-		     n++) {
+		for (size_t n = 0; pcmk_is_running(r) && n < r->node_count; n++) {
 			if (strcmp(r->nodes[n], node) == 0)
 				return false;
 		}
@@ -767,9 +766,7 @@ static char *row_found(const struct cluster_proxy *proxy, const struct condition
 			 (long long)server_weight(proxy));
 	else
 		snprintf(out, size, "%s%s%s is %s", place, slash, c->name,
-			 row == NULL           ? "missing"
-			 : row->status == NULL ? "in an unknown state"
-					       : row->status);
+			 row == NULL ? "missing" : text_or(row->status, "in an unknown state"));
 	return out;
 }
 

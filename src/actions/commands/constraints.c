@@ -200,7 +200,7 @@ bool constraint_is_sticky(const struct cluster *cluster, const char *id)
 	const size_t end = pcmk_subtree_end(cluster->pacemaker, index);
 	for (size_t i = index; i < end; i++) {
 		const struct cib_resource *r = cluster->resources[i].cib;
-		if (r != NULL && pcmk_infinity(cib_value(&r->meta, "resource-stickiness")) > 0)
+		if (pcmk_infinity(cib_meta(r, "resource-stickiness")) > 0)
 			return true;
 	}
 	return false;

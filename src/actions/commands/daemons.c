@@ -204,10 +204,8 @@ static bool daemons_can_restart_haproxy(const struct command_input *input, struc
 static void daemons_plan_ban(const struct command_input *input, struct plan *plan)
 {
 	const struct cluster *c = input->cluster;
-	const struct pcmk_resource *r =
-		c->resources[runner_find_resource(c, input->values[0], NULL)].pcmk;
-	while (r->parent >= 0)
-		r = c->resources[r->parent].pcmk;
+	const size_t leaf = runner_find_resource(c, input->values[0], NULL);
+	const struct pcmk_resource *r = c->resources[lookup_outermost(c, leaf)].pcmk;
 	const char *id = arena_strdup(plan->arena, r->id);
 	const char *node = plan->target;
 	const struct cib_constraint ban = {
@@ -231,7 +229,7 @@ static void daemons_plan_ban(const struct command_input *input, struct plan *pla
 	last->undo_count = 0;
 	last->undo_reason = "a restart cannot be undone";
 	there.wanted = true;
-	const bool returns = r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE;
+	const bool returns = pacemaker_has_instances(r->kind);
 	if (returns)
 		plan_expect(plan, &there);
 	else /* only the preview knows where it starts: see actions/successors.h */
@@ -462,8 +460,7 @@ static bool daemons_serves(const struct network_facts *facts, const char *unit,
 			   const struct hap_row *server, struct arena *arena)
 {
 	struct network_endpoint at;
-	if (server->texts[HAP_ADDR] == NULL ||
-	    !facts_read_endpoint(server->texts[HAP_ADDR], arena, &at))
+	if (!facts_read_endpoint(server->texts[HAP_ADDR], arena, &at))
 		return false;
 	for (size_t i = 0; i < facts->listener_count; i++) {
 		if (same_text(facts->listeners[i].name, unit) &&

@@ -27,7 +27,7 @@ static bool is_to_leave(const struct command_input *input, const struct cluster_
 {
 	return !server_is_awaited(input->cluster, proxy->instance) &&
 	       !server_is_read_only(input->cluster, proxy) &&
-	       proxy->row->state != HAP_STATE_MAINT && proxy->row->state != HAP_STATE_DRAIN;
+	       !haproxy_is_maint_or_drain(proxy->row);
 }
 
 static bool drain_servers(const struct command_input *input, struct plan *plan,

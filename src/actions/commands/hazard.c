@@ -133,7 +133,7 @@ static void hazard_warn_operation(struct plan *plan, const struct cib_resource *
 static void hazard_warn_watchdog(struct plan *plan, const struct cib *cib,
 				 const struct step_change *change)
 {
-	const char *old = cib == NULL ? NULL : cib_value(&cib->properties, change->name);
+	const char *old = cib_property(cib, change->name);
 	if (value_ms(text_or(change->value, "0"), -1) != 0)
 		plan_warn(plan,
 			  "%s must exceed SBD_WATCHDOG_TIMEOUT on every node, or Pacemaker exits "
@@ -149,8 +149,8 @@ static void hazard_warn_watchdog(struct plan *plan, const struct cib *cib,
 static void hazard_warn_description(struct plan *plan, const struct cib *cib,
 				    const struct step_change *change)
 {
-	const char *old = cib == NULL ? NULL : cib_value(&cib->properties, change->name);
-	if (old == NULL || same_text(old, change->value))
+	const char *old = cib_property(cib, change->name);
+	if (same_or_any(old, change->value))
 		return;
 	if (strcmp(change->name, "cluster-name") == 0)
 		plan_warn(plan,

@@ -230,9 +230,7 @@ size_t lookup_whole(const struct cluster *cluster, size_t index)
 
 size_t lookup_outermost(const struct cluster *cluster, size_t index)
 {
-	while (cluster->resources[index].pcmk->parent >= 0)
-		index = (size_t)cluster->resources[index].pcmk->parent;
-	return index;
+	return pacemaker_top(cluster->pacemaker, index);
 }
 
 static size_t leaf_from(const struct cluster *cluster, size_t index, size_t at)
@@ -422,7 +420,7 @@ bool lookup_is_meant(const char *word, const char *name)
 
 const struct cib_resource *lookup_cib(const struct cluster *cluster, const char *id)
 {
-	return cluster->cib == NULL ? NULL : cib_resource_find(cluster->cib, id);
+	return cib_resource_find(cluster->cib, id);
 }
 
 /* As the history of some node has it. */

@@ -369,8 +369,8 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	const char *name = arena_strdup(plan->arena, input->values[0]);
 	const struct condition gone = { .kind = CONDITION_NO_FENCING_FAILURE, .name = name };
 	plan->risk = RISK_LOW;
-	plan_summarize(plan, ACTION_OTHER, "clean up the fencing history%s%s",
-		       name == NULL ? "" : " of ", text_or(name, ""));
+	plan_summarize(plan, ACTION_OTHER, "clean up the fencing history%s",
+		       arena_prefixed(plan->arena, " of ", name));
 	struct step *step =
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",
 			  option_word(plan, "history", text_or(name, "*")), NULL);

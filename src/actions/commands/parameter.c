@@ -12,6 +12,7 @@
 #include "actions/commands/setting_check.h"
 #include "actions/commands/settings.h"
 #include "base/attr.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/cib_option.h"
 
@@ -31,11 +32,7 @@ static bool parameter_is_meta_command(const struct command_input *input)
 
 static bool parameter_is_listed(const struct agent_parameters *agent, const char *name)
 {
-	for (size_t i = 0; agent->names[i] != NULL; i++) {
-		if (strcmp(agent->names[i], name) == 0)
-			return true;
-	}
-	return false;
+	return slice_is_one_of(slice_of(name), agent->names);
 }
 
 /* Whether only the agent's metadata can tell a meta attribute's name from that of a parameter. Parameters reach an agent as

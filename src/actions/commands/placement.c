@@ -567,7 +567,7 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 static bool is_spread(const struct command_input *input, const struct place_target *target)
 {
 	enum pcmk_kind kind = input->cluster->resources[target->index].pcmk->kind;
-	if (target->promotable || (kind != PCMK_CLONE && kind != PCMK_BUNDLE))
+	if (target->promotable || !pacemaker_has_instances(kind))
 		return false;
 	return target->nodes.count > 1 || (kind == PCMK_CLONE && input->values[1] != NULL);
 }
@@ -640,9 +640,7 @@ static bool has_left_overs(const struct cluster *cluster, const char *id, const 
 /* Whether Pacemaker knows the node that a constraint is of: crm_resource clears no others. */
 static bool is_of_known_node(const struct cluster *cluster, const struct cib_constraint *c)
 {
-	const struct cluster_node *node =
-		c->node == NULL ? NULL : cluster_node_find(cluster, c->node);
-	return node != NULL && node->pcmk != NULL;
+	return cluster_pacemaker_node(cluster, c->node) != NULL;
 }
 
 /* Notes what goes. Returns how many crm_resource takes away, which `step` is to give back; the others are a step each. */
@@ -704,9 +702,8 @@ static bool plan_clear(const struct command_input *input, struct plan *plan,
 	const char *node = input->values[1];
 	const char *id = whose_left_overs(input->cluster, index, node);
 	const char *resource = option_word(plan, "resource", id);
-	const char *text =
-		arena_printf(plan->arena, "remove the move and ban constraints of %s%s%s", id,
-			     node == NULL ? "" : " on ", text_or(node, ""));
+	const char *text = arena_printf(plan->arena, "remove the move and ban constraints of %s%s",
+					id, arena_prefixed(plan->arena, " on ", node));
 	struct step *step =
 		node == NULL ? plan_tool(plan, text, "crm_resource", "--clear", resource, NULL)
 			     : plan_tool(plan, text, "crm_resource", "--clear", resource,

@@ -577,7 +577,7 @@ static void resource_await_connection(const struct cluster *cluster, struct plan
 				      const char *guest)
 {
 	const struct pcmk_resource *r = cluster->resources[lookup_resource_id(cluster, guest)].pcmk;
-	const char *host = r->node_count == 0 ? NULL : r->nodes[0];
+	const char *host = pacemaker_first_node(r);
 	const struct condition probed = { .kind = CONDITION_PROBED,
 					  .name = guest,
 					  .place = arena_strdup(plan->arena, host),
@@ -702,9 +702,9 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 		index = lookup_outermost(input->cluster, index);
 		whole = input->cluster->resources[index].pcmk->id;
 	}
-	plan_summarize(plan, ACTION_OTHER, "%s %s%s%s",
+	plan_summarize(plan, ACTION_OTHER, "%s %s%s",
 		       kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
-		       text_or(id, "all resources"), node == NULL ? "" : " on ", text_or(node, ""));
+		       text_or(id, "all resources"), arena_prefixed(plan->arena, " on ", node));
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
 	if (kind == STEP_CALL_CLEANUP && node != NULL)

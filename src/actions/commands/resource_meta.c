@@ -24,7 +24,7 @@ const char *resource_meta_of_template(const struct cib *cib, const struct cib_re
 				      const char *name)
 {
 	const struct cib_resource *template = cib_resource_find(cib, r->template_id);
-	return template == NULL ? NULL : cib_value(&template->meta, name);
+	return cib_meta(template, name);
 }
 
 /* Whether the members of a group wait for each other. */
@@ -33,7 +33,7 @@ static bool resource_meta_is_ordered(const struct cib_resource *group)
 	static const char *const names[] = { "ordered", "collocated" };
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		const char *value = cib_value(&group->meta, names[i]);
-		if (value != NULL && !value_true(value))
+		if (pacemaker_value_is_off(value))
 			return false;
 	}
 	return true;
@@ -111,9 +111,8 @@ bool resource_meta_is_left_alone(const struct cluster *cluster, size_t whole, st
 	     i = lookup_next_leaf(cluster, whole, i)) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		for (size_t n = 0; n < r->node_count; n++) {
-			const struct cluster_node *node = cluster_node_find(cluster, r->nodes[n]);
-			if (node != NULL && node->pcmk != NULL &&
-			    node->pcmk->maintenance == TRI_TRUE)
+			const struct pcmk_node *node = cluster_pacemaker_node(cluster, r->nodes[n]);
+			if (node != NULL && node->maintenance == TRI_TRUE)
 				return !error_set(why, "%s is in maintenance", r->nodes[n]);
 		}
 		if (r->managed == TRI_FALSE)

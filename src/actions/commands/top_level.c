@@ -139,12 +139,12 @@ bool top_level_is_set_unmanaged(const struct cluster *cluster, const char *id)
 	if (whole == NULL)
 		return cluster->cib == NULL;
 	const char *managed = cib_value(&whole->meta, IS_MANAGED);
-	bool alone = (managed != NULL && !value_true(managed)) ||
-		     value_true(cib_value(&whole->meta, MAINTENANCE));
+	bool alone =
+		pacemaker_value_is_off(managed) || value_true(cib_value(&whole->meta, MAINTENANCE));
 	for (const struct cib_resource *r = whole; r != NULL && !alone;
 	     r = resource_meta_next_member(cluster->cib, whole, r)) {
 		const char *own = resource_meta_own(cluster->cib, r, IS_MANAGED);
-		alone = (own != NULL && !value_true(own)) ||
+		alone = pacemaker_value_is_off(own) ||
 			value_true(resource_meta_own(cluster->cib, r, MAINTENANCE));
 	}
 	return alone;
@@ -164,7 +164,7 @@ static void top_level_manage_one(const struct command_input *input, struct plan 
 				     : resource_meta_of_template(cib, r, IS_MANAGED);
 	const char *rest_alone = outermost ? cib_meta_around(cib, r, MAINTENANCE)
 					   : resource_meta_of_template(cib, r, MAINTENANCE);
-	if (managed != NULL && !value_true(managed))
+	if (pacemaker_value_is_off(managed))
 		set_meta(input, plan, text, r->id, IS_MANAGED, rest == NULL ? NULL : "true");
 	if (value_true(alone))
 		set_meta(input, plan, text, r->id, MAINTENANCE,

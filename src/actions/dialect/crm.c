@@ -64,8 +64,7 @@ static const char *const *crm_meta_verb(const struct shell_step *step)
 	if (value == NULL && cib_meta_around(step->cib, step->resource, name) != NULL)
 		return NULL;
 	if (strcmp(name, "is-managed") == 0)
-		return CRM("resource", value == NULL || value_true(value) ? "manage" : "unmanage",
-			   id);
+		return CRM("resource", pacemaker_value_is_off(value) ? "unmanage" : "manage", id);
 	if (strcmp(name, "maintenance") == 0)
 		return CRM("resource", "maintenance", id, value_true(value) ? "on" : "off");
 	if (strcmp(name, "target-role") != 0)

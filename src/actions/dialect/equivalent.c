@@ -68,7 +68,7 @@ const char *const *equivalent_argv(const struct equivalents *in, const struct st
 		.change = &step->change,
 		.call = &step->call,
 		.cib = cib,
-		.resource = cib == NULL || id == NULL ? NULL : cib_resource_find(cib, id),
+		.resource = cib_resource_find(cib, id),
 	};
 	return dialect == DIALECT_CRM ? crm_equivalent(&asked) : pcs_equivalent(&asked);
 }

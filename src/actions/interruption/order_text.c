@@ -14,6 +14,7 @@
 #include "base/name_list.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/bundle.h"
 
@@ -282,15 +283,15 @@ static const char *order_describe_line(struct deed *deeds, size_t first, size_t 
 	for (size_t i = first; i < end; i++) {
 		if (deeds[i].described)
 			continue;
-		if (count == DEEDS)
-			left++;
+		if (count++ < DEEDS)
+			text = arena_join(arena, text, ", ",
+					  order_describe_alike(deeds, i, end, arena));
 		else
-			text = arena_printf(arena, "%s%s%s", text, count++ == 0 ? "" : ", ",
-					    order_describe_alike(deeds, i, end, arena));
+			left++;
 	}
 	return left == 0 ? text
 			 : arena_printf(arena, "%s, and %zu more change%s", text, left,
-					left == 1 ? "" : "s");
+					text_plural(left));
 }
 
 void order_describe(const struct cluster *cluster, const struct used_services *services,

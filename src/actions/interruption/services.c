@@ -170,8 +170,7 @@ static bool service_serves_people(const struct pacemaker *p, size_t unit)
 	size_t end = pcmk_subtree_end(p, unit);
 	for (size_t i = unit; i < end; i++) {
 		const struct pcmk_resource *r = &p->resources[i];
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) &&
-		    !(r->agent != NULL && service_is_for_cluster(r->agent)))
+		if (pcmk_is_running(r) && !(r->agent != NULL && service_is_for_cluster(r->agent)))
 			return true;
 	}
 	return false;

@@ -18,6 +18,7 @@
 #include "base/clock.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "diagnosis/path/daemon_faults.h"
 #include "diagnosis/path/haproxy.h"
@@ -122,7 +123,7 @@ JUDGE(conditions_judge_others_well)
 	const struct cluster *c = view->cluster;
 	for (size_t i = 0; i < c->node_count; i++) {
 		const struct cluster_node *other = &c->nodes[i];
-		if (other == node || other->pcmk == NULL || other->pcmk->type != PCMK_NODE_MEMBER)
+		if (other == node || !pacemaker_node_is_member(other->pcmk))
 			continue;
 		const char *hindrance = conditions_hindrance(other);
 		if (hindrance != NULL) {
@@ -317,7 +318,7 @@ JUDGE(conditions_judge_active)
 
 JUDGE(conditions_judge_online)
 {
-	if (node->pcmk->online != TRI_TRUE || node->pcmk->pending == TRI_TRUE)
+	if (!pacemaker_node_has_joined(node->pcmk))
 		deny(out, "%s is not online", subject);
 }
 
@@ -342,7 +343,7 @@ static bool conditions_deny_fenced(const struct job_view *view, const char *node
 JUDGE(conditions_judge_rebooted)
 {
 	const char *before = job_value(view->values, "boot");
-	bool online = node->pcmk->online == TRI_TRUE && node->pcmk->pending != TRI_TRUE;
+	bool online = pacemaker_node_has_joined(node->pcmk);
 	if (conditions_deny_fenced(view, subject, out))
 		return;
 	if (before != NULL && view->boot == NULL)
@@ -391,7 +392,7 @@ JUDGE(conditions_judge_instances_run)
 	const struct cluster *c = view->cluster;
 	for (size_t i = 0; i < c->resource_count && out->holds != TRI_FALSE; i++) {
 		const struct pcmk_resource *r = c->resources[i].pcmk;
-		bool whole = r->parent < 0 && (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE);
+		bool whole = r->parent < 0 && pacemaker_has_instances(r->kind);
 		if (!whole || r->disabled == TRI_TRUE || r->managed == TRI_FALSE)
 			continue;
 		struct arena *arena = arena_new();
@@ -428,8 +429,7 @@ JUDGE(conditions_judge_servers_up)
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[node->servers[i]];
 		/* Skip servers that a person disabled, and those whose resource may run on another node. */
-		if (proxy->row->state == HAP_STATE_MAINT || proxy->row->state == HAP_STATE_DRAIN ||
-		    conditions_moves(c, proxy))
+		if (haproxy_is_maint_or_drain(proxy->row) || conditions_moves(c, proxy))
 			continue;
 		const char *fault = conditions_server_fault(view->path, node->servers[i]);
 		if (fault != NULL) {
@@ -585,8 +585,8 @@ JUDGE(conditions_judge_others_serve)
 	for (size_t i = 0; slash != NULL && i < c->proxy_count; i++) {
 		const struct cluster_proxy *proxy = &c->proxies[i];
 		const struct hap_row *row = proxy->row;
-		bool is_other = row->type == HAP_SERVER && strlen(row->proxy) == len &&
-				memcmp(row->proxy, subject, len) == 0 &&
+		bool is_other = row->type == HAP_SERVER &&
+				slice_is((struct slice){ subject, len }, row->proxy) &&
 				(proxy->node == CLUSTER_NONE ||
 				 &c->nodes[proxy->node] != cluster_node_find(c, slash + 1));
 		if (is_other && path_is_failing(view->path, i)) {
@@ -686,7 +686,7 @@ static const char *conditions_read_next(const char *at, struct written *out)
 	for (size_t i = 0; i < ARRAY_SIZE(places); i++) {
 		while (rest != NULL && *rest == ' ')
 			rest++;
-		*places[i] = rest == NULL || *rest == '\0' ? NULL : strsep(&rest, " ");
+		*places[i] = text_is_empty(rest) ? NULL : strsep(&rest, " ");
 	}
 	return at + len;
 }

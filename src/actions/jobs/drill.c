@@ -131,8 +131,7 @@ static const char *drill_choose_target(const struct cluster *cluster, size_t res
 	error_set(err, "no other node is available for %s", cluster->resources[resource].pcmk->id);
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *node = &cluster->nodes[i];
-		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER &&
-		    strcmp(node->name, from) != 0 &&
+		if (pacemaker_node_is_member(node->pcmk) && strcmp(node->name, from) != 0 &&
 		    drill_can_take(cluster, resource, node->name, err))
 			return node->name;
 	}

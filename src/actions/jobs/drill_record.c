@@ -92,7 +92,7 @@ const char *drill_record_served(const struct cluster *cluster, const char *node,
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
 		const struct cib_resource *cib = lookup_cib(cluster, r->id);
 		const char *server = r->parent < 0 ? drill_record_server(cluster, i, arena) : NULL;
-		if (!same_text(server, node) || (cib != NULL && cib_is_fencing(cib)))
+		if (!same_text(server, node) || cib_is_fencing(cib))
 			continue;
 		bytes_printf(&names, "%s%s", count++ == 0 ? "" : " ", r->id);
 	}
@@ -109,7 +109,7 @@ const char *drill_record_moved(const struct cluster *cluster, const char *resour
 		const char *server =
 			index == CLUSTER_NONE ? NULL : drill_record_server(cluster, index, arena);
 		if (server != NULL && strcmp(server, node) != 0)
-			bytes_printf(&moved, "%s%s", moved.len == 0 ? "" : " ", name);
+			bytes_join(&moved, " ", "%s", name);
 	}
 	return arena_take(arena, &moved);
 }
@@ -166,7 +166,7 @@ void drill_record_list(const struct cluster *cluster, int64_t now_ms, struct vec
 			.check = drill_record_find(cluster->cib, DRILL_RECORD_CHECK, node->name,
 						   now_ms),
 		};
-		if (node->pcmk != NULL && node->pcmk->type == PCMK_NODE_MEMBER)
+		if (pacemaker_node_is_member(node->pcmk))
 			VEC_PUSH(out, struct drill_record_row, row);
 	}
 	for (size_t i = 0; i < cluster->application_count; i++) {

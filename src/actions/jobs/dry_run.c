@@ -120,7 +120,7 @@ static const char *dry_run_find_unmanaged(const struct cluster *cluster, const c
 {
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		if (r->managed == TRI_FALSE && pcmk_is_leaf(r) && pcmk_is_running(r) &&
+		if (r->managed == TRI_FALSE && pcmk_is_running(r) &&
 		    !pacemaker_is_fence_device(r) && bundle_is_on(cluster, r, node))
 			return r->id;
 	}
@@ -129,16 +129,13 @@ static const char *dry_run_find_unmanaged(const struct cluster *cluster, const c
 
 static bool dry_run_hosts_haproxy(const struct cluster *cluster, const struct cluster_node *node)
 {
-	char key[ADDRESS_KEY_SIZE];
-	char host[NAMES_MAX];
 	for (size_t i = 0; i < cluster->instance_count; i++) {
 		if (cluster->instances[i].node == (size_t)(node - cluster->nodes))
 			return true;
 	}
 	for (size_t i = 0; i < node->server_count; i++) {
 		const char *address = cluster->proxies[node->servers[i]].row->texts[HAP_ADDR];
-		if (address_host(address, host, sizeof(host)) && address_key(host, key) &&
-		    address_key_is_local(key))
+		if (names_is_local_host(address))
 			return true;
 	}
 	return false;
@@ -210,7 +207,7 @@ static const char *dry_run_quorum(const struct cluster *cluster, const struct cl
 		return "It has no quorum vote";
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *other = &cluster->nodes[i];
-		if (other->pcmk != NULL && other->pcmk->type == PCMK_NODE_MEMBER) {
+		if (pacemaker_node_is_member(other->pcmk)) {
 			members++;
 			left += other != node && other->pcmk->online == TRI_TRUE;
 		}
@@ -227,7 +224,7 @@ static const char *dry_run_quorum(const struct cluster *cluster, const struct cl
 			    margin < 0    ? "only by the tie breaker"
 			    : margin == 0 ? "with no margin"
 					  : arena_printf(arena, "with a margin of %d", margin),
-			    left, left == 1 ? "" : "s", needed,
+			    left, text_plural(left), needed,
 			    has_votes ? "" : ", assuming one per node");
 }
 
@@ -298,9 +295,9 @@ static const char *dry_run_describe_moves(struct vec *all, struct arena *arena)
 	VEC_FOREACH (struct destination, to, all) {
 		const struct names ids = { to->ids.items, to->ids.count };
 		if (shown++ < DESTINATIONS)
-			text = arena_printf(arena, "%s%s%s %s %s", text_or(text, ""),
-					    text == NULL ? "" : "; ",
-					    statement_list_names(&ids, NAMED, arena),
+			text = arena_printf(arena, "%s %s %s",
+					    arena_join(arena, text, "; ",
+						       statement_list_names(&ids, NAMED, arena)),
 					    verbs[to->is_promotion][ids.count > 1], to->node);
 		else
 			more += ids.count;
@@ -327,8 +324,7 @@ static struct names dry_run_list_servers(const struct cluster *cluster,
 
 static void dry_run_add_caveat(struct dry_run_result *result, const char *text, struct arena *arena)
 {
-	result->caveat =
-		result->caveat == NULL ? text : arena_printf(arena, "%s. %s", result->caveat, text);
+	result->caveat = arena_join(arena, result->caveat, ". ", text);
 }
 
 /* A preview has only what the plan changes, so it omits the requests that fail already. */

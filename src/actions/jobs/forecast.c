@@ -459,9 +459,9 @@ const char *job_forecast_total(const struct job_forecast *f, struct arena *arena
 	for (size_t i = 0; i < count && i < NAMED; i++) {
 		bool timed = sums[i].known && sums[i].likely_ms >= CLOCK_SECOND_MS;
 		const char *time = CLOCK_DURATION(timed ? sums[i].likely_ms : CLOCK_SECOND_MS);
-		text = arena_printf(arena, "%s%s%s %zu time%s, for %s%s", text_or(text, ""),
-				    text == NULL ? "" : "; ", sums[i].service, sums[i].times,
-				    sums[i].times == 1 ? "" : "s",
+		text = arena_printf(arena, "%s %zu time%s, for %s%s",
+				    arena_join(arena, text, "; ", sums[i].service), sums[i].times,
+				    text_plural(sums[i].times),
 				    timed           ? "about "
 				    : sums[i].known ? "less than "
 						    : "an unknown time",

@@ -49,11 +49,10 @@ static const struct pcmk_resource *idle_wait_find_busy(const struct cluster *clu
 	const struct pacemaker *status = cluster->pacemaker;
 	for (size_t i = 0; i < status->resource_count; i++) {
 		const struct pcmk_resource *r = &status->resources[i];
-		if (!pcmk_is_under_way(r) || r->node_count == 0)
+		if (!pcmk_is_under_way(r))
 			continue;
-		const struct cluster_node *node = cluster_node_find(cluster, r->nodes[0]);
-		if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_TRUE &&
-		    node->pcmk->unclean != TRI_TRUE)
+		const char *node = pacemaker_first_node(r);
+		if (pacemaker_node_is_working(cluster_pacemaker_node(cluster, node)))
 			return r;
 	}
 	return NULL;

@@ -13,6 +13,8 @@
 #include "actions/jobs/values.h"
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/same.h"
+#include "base/text.h"
 #include "model/cluster.h"
 #include "model/tri.h"
 
@@ -94,8 +96,7 @@ static bool old_primary_is_led(const struct application *a, const char *node)
 	if (a->agent != AGENT_PGSQL)
 		return false;
 	for (size_t i = 0; i < a->node_count; i++) {
-		if (a->nodes[i].role == APPLICATION_PRIMARY &&
-		    (node == NULL || strcmp(a->nodes[i].node, node) == 0))
+		if (a->nodes[i].role == APPLICATION_PRIMARY && same_or_any(node, a->nodes[i].node))
 			return true;
 	}
 	return false;
@@ -107,7 +108,7 @@ bool old_primary_next(const struct cluster *cluster, struct job_values *values)
 						    "fork" };
 	struct error err;
 	const char *names = job_value(values, OLD_PRIMARIES);
-	const char *next = names == NULL || names[0] == '\0'
+	const char *next = text_is_empty(names)
 				   ? NULL
 				   : arena_strndup(values->arena, names, strcspn(names, " "));
 	for (size_t i = 0; i < ARRAY_SIZE(of_last_node); i++)

@@ -28,8 +28,8 @@ static bool job_order_is_promoted(const struct cluster *cluster, size_t resource
 
 static size_t job_order_rank(const struct cluster *cluster, const char *name)
 {
-	const struct cluster_node *node = cluster_node_find(cluster, name);
-	if (node != NULL && node->pcmk != NULL && node->pcmk->dc == TRI_TRUE)
+	const struct pcmk_node *node = cluster_pacemaker_node(cluster, name);
+	if (node != NULL && node->dc == TRI_TRUE)
 		return RANK_DC;
 	size_t promoted = 0;
 	for (size_t i = 0; i < cluster->resource_count; i++)
@@ -84,8 +84,7 @@ const char *job_order_nodes(const struct cluster *cluster, const char *const *wo
 	}
 	for (size_t i = 0; count == 0 && i < cluster->node_count; i++) {
 		const struct pcmk_node *node = cluster->nodes[i].pcmk;
-		if (node != NULL && node->type == PCMK_NODE_MEMBER &&
-		    strchr(node->name, ' ') == NULL)
+		if (pacemaker_node_is_member(node) && strchr(node->name, ' ') == NULL)
 			names = job_words_add(names, node->name, arena);
 	}
 	if (names[0] == '\0')

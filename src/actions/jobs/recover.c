@@ -67,10 +67,10 @@ void recover_lines(const struct cluster *cluster, struct arena *arena, struct ve
 		const struct recovery *due = &found.items[i];
 		const struct job *job = recover_job(due->kind);
 		bool named = due->node != NULL && job != NULL && !job->recovery->names_node;
-		const char *line = arena_printf(
-			arena, "  holter job recover%s%s%s%s: %s", due->resource == NULL ? "" : " ",
-			text_or(due->resource, ""), named ? " " : "", named ? due->node : "",
-			text_or(due->why, due->title));
+		const char *line =
+			arena_printf(arena, "  holter job recover%s%s%s: %s",
+				     arena_prefixed(arena, " ", due->resource), named ? " " : "",
+				     named ? due->node : "", text_or(due->why, due->title));
 		VEC_PUSH(lines, const char *, line);
 	}
 }

@@ -68,7 +68,7 @@ static bool recover_prepare_quorum(const struct cluster *cluster, UNUSED const s
 				      "(wait_for_all): quorum requires more nodes");
 	for (size_t i = 0; i < cluster->node_count; i++) {
 		const struct cluster_node *n = &cluster->nodes[i];
-		if (n->pcmk == NULL || n->pcmk->type != PCMK_NODE_MEMBER)
+		if (!pacemaker_node_is_member(n->pcmk))
 			continue;
 		const enum liveness_witness witness = liveness_of(cluster, n->name).witness;
 		if (n->pcmk->online == TRI_TRUE)

@@ -63,7 +63,7 @@ static bool recover_galera_prepare(const struct cluster *cluster, const struct r
 {
 	const struct pcmk_node *node = pcmk_node_find(cluster->pacemaker, due->node);
 	const enum liveness_witness witness = liveness_of(cluster, due->node).witness;
-	if (node != NULL && node->online == TRI_TRUE)
+	if (pacemaker_node_is_online(node))
 		job_value_set(values, "standby", node->standby == TRI_TRUE ? "yes" : NULL);
 	else if (job_value(values, "chosen") != NULL && liveness_is_certain(witness))
 		return error_set(err,

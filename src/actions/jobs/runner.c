@@ -232,13 +232,13 @@ static void runner_work(struct job_run *run)
 	};
 	/* Notes that the node of the round was away: without ssh, this is the sign of a reboot. */
 	struct job_values *values = &run->state.values;
-	const struct cluster_node *node =
+	const struct pcmk_node *node =
 		stage_node(run) == NULL
 			? NULL
-			: cluster_node_find(engine_cluster(run->options.engine), stage_node(run));
-	if (node != NULL && node->pcmk != NULL && node->pcmk->online == TRI_FALSE &&
-	    run->at == AT_WORK && job_value(values, "boot") == NULL &&
-	    job_value(values, "gone") == NULL) {
+			: cluster_pacemaker_node(engine_cluster(run->options.engine),
+						 stage_node(run));
+	if (pacemaker_node_is_offline(node) && run->at == AT_WORK &&
+	    job_value(values, "boot") == NULL && job_value(values, "gone") == NULL) {
 		job_value_set(values, "gone", "yes");
 		stage_write(run, AT_WRITING);
 	}

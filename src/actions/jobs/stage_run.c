@@ -161,10 +161,10 @@ static bool stage_run_awaits_reboot(const struct job_run *run)
 /* Whether the node has left the cluster and ssh fails, too: it reboots, as the program wanted. */
 static bool stage_run_is_down(const struct job_run *run, const char *name)
 {
-	const struct cluster_node *node =
-		cluster_node_find(engine_cluster(run->options.engine), name);
-	return stage_run_awaits_reboot(run) && !run->answer.reached && node != NULL &&
-	       node->pcmk != NULL && node->pcmk->online == TRI_FALSE;
+	const struct pcmk_node *node =
+		cluster_pacemaker_node(engine_cluster(run->options.engine), name);
+	return stage_run_awaits_reboot(run) && !run->answer.reached &&
+	       pacemaker_node_is_offline(node);
 }
 
 void stage_run(struct job_run *run)

@@ -446,8 +446,7 @@ size_t suggest_find(const struct suggest_query *query, struct arena *arena,
 
 static bool suggest_has_word(const char *phrases, const char *word)
 {
-	for (size_t len; phrases != NULL && *phrases != '\0';
-	     phrases += len + (phrases[len] != 0)) {
+	for (size_t len; !text_is_empty(phrases); phrases += len + (phrases[len] != 0)) {
 		len = strcspn(phrases, " |=");
 		if (len == strlen(word) && strncasecmp(phrases, word, len) == 0)
 			return true;

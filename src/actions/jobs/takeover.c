@@ -31,8 +31,7 @@ static const struct application *takeover_find(const struct cluster *cluster, co
 		const struct application *a = &cluster->applications[i];
 		for (size_t n = 0; a->unit != CLUSTER_NONE && n < a->node_count; n++) {
 			*leader = &a->nodes[n];
-			if ((*leader)->successor != NULL &&
-			    (node == NULL || strcmp((*leader)->node, node) == 0))
+			if ((*leader)->successor != NULL && same_or_any(node, (*leader)->node))
 				return a;
 		}
 	}

@@ -79,8 +79,7 @@ static const char *job_text_conditions(const char *conditions, struct arena *are
 	for (size_t i = 0; i < job_condition_count(); i++) {
 		const struct job_condition *condition = job_condition_at(i);
 		if (job_conditions_have(conditions, condition->name))
-			text = arena_printf(arena, "%s%s%s", text, text[0] == '\0' ? "" : "; ",
-					    condition->help);
+			text = arena_join(arena, text, "; ", condition->help);
 	}
 	return text;
 }
@@ -214,7 +213,7 @@ void job_state_lines(const struct job *job, const struct job_state *state, struc
 			     job_stage_text(job, state->stage, state, arena));
 	if (done != NULL)
 		job_text_add(lines, arena, "  done: %s", done);
-	if (todo != NULL && todo[0] != '\0')
+	if (!text_is_empty(todo))
 		job_text_add(lines, arena, "  remaining: %s", todo);
 }
 
@@ -222,13 +221,14 @@ const char *job_left_text(const struct job_state *state, const struct cluster *c
 			  struct arena *arena)
 {
 	const char *name = job_value(&state->values, JOB_NODE);
-	const struct cluster_node *node = cluster == NULL ? NULL : cluster_node_find(cluster, name);
-	if (node == NULL || node->pcmk == NULL)
+	const struct pcmk_node *node =
+		cluster == NULL ? NULL : cluster_pacemaker_node(cluster, name);
+	if (node == NULL)
 		return NULL;
 	const struct condition empty = { .kind = CONDITION_EMPTY, .name = name };
-	if (node->pcmk->online != TRI_TRUE)
+	if (node->online != TRI_TRUE)
 		return arena_printf(arena, "%s is offline", name);
-	if (node->pcmk->standby != TRI_TRUE)
+	if (node->standby != TRI_TRUE)
 		return NULL;
 	return arena_printf(
 		arena, "%s is in standby%s", name,

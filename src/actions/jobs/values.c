@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/slice.h"
 
 void job_values_done(struct job_values *values)
 {
@@ -19,7 +20,7 @@ static struct job_value *job_values_find(const struct job_values *values, const 
 					 size_t len)
 {
 	VEC_FOREACH (struct job_value, item, &values->items) {
-		if (strlen(item->name) == len && memcmp(item->name, name, len) == 0)
+		if (slice_is((struct slice){ name, len }, item->name))
 			return item;
 	}
 	return NULL;
@@ -80,8 +81,7 @@ const char *job_values_fill(const char *text, const struct job_values *values, s
 
 const char *job_words_add(const char *words, const char *name, struct arena *arena)
 {
-	return words == NULL || words[0] == '\0' ? arena_strdup(arena, name)
-						 : arena_printf(arena, "%s %s", words, name);
+	return arena_join(arena, words, " ", name);
 }
 
 const char *job_words_without(const char *words, const char *name, struct arena *arena)

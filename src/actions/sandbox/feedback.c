@@ -70,7 +70,7 @@ static void feedback_watch(struct feedback *f, size_t leaf, const char *host, bo
 static void feedback_await(struct feedback *f, size_t writer, int64_t usual_ms)
 {
 	const struct cib_resource *r = f->cluster->resources[writer].cib;
-	const char *dampen = r == NULL ? NULL : cib_value(&r->parameters, "dampen");
+	const char *dampen = cib_parameter(r, "dampen");
 	f->preview->feeds_back = true;
 	f->preview->dampen_ms = MAX(f->preview->dampen_ms, value_ms(dampen, usual_ms));
 }

@@ -62,7 +62,7 @@ void placement_init(struct placement *placement, struct arena *arena, const stru
 	*placement = (struct placement){ .arena = arena };
 	for (size_t i = 0; i < cluster->resource_count; i++) {
 		const struct pcmk_resource *r = cluster->resources[i].pcmk;
-		bool runs = r->id != NULL && pcmk_is_leaf(r) && pcmk_is_running(r);
+		bool runs = r->id != NULL && pcmk_is_running(r);
 		for (size_t n = 0; runs && n < r->node_count; n++)
 			placement_add_instance(placement, r->id, r->nodes[n],
 					       r->role == PCMK_ROLE_PROMOTED, false);

@@ -383,8 +383,7 @@ void preview_find_better(struct preview *preview, const struct plan *plan,
 {
 	const char *name = plan->command == NULL ? "" : plan->command->name;
 	const struct cluster_node *node = cluster_node_find(input->cluster, plan->target);
-	bool works = node != NULL && pacemaker_node_is_online(node->pcmk) &&
-		     node->pcmk->unclean != TRI_TRUE;
+	bool works = node != NULL && pacemaker_node_is_working(node->pcmk);
 	bool leaves = works && text_is_choice("standby|evacuate|fence", name);
 	preview->better = NULL;
 	preview->better_command = NULL;

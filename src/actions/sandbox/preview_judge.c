@@ -71,8 +71,7 @@ static void judge_addresses(struct preview *preview, const struct cluster *clust
 	for (size_t i = 0; i < cluster->vip_count; i++) {
 		const struct cluster_vip *vip = &cluster->vips[i];
 		const struct condition *c = preview_find_expected(preview, vip->id);
-		const char *from =
-			vip->node == CLUSTER_NONE ? NULL : cluster->nodes[vip->node].name;
+		const char *from = cluster_node_name(cluster, vip->node);
 		if (c == NULL || vip->again || (from != NULL && place_set_has(&c->nodes, from)))
 			continue;
 		struct preview_address *address = vec_push(&preview->addresses, sizeof(*address));
@@ -106,7 +105,7 @@ static bool has_replicas_left(const struct preview *preview, const struct cluste
 		if (r->depth <= bundle->depth)
 			break;
 		const struct condition *c = preview_find_expected(preview, r->id);
-		if (pcmk_is_leaf(r) && pcmk_is_running(r) && (c == NULL || c->nodes.count > 0))
+		if (pcmk_is_running(r) && (c == NULL || c->nodes.count > 0))
 			return true;
 	}
 	return false;

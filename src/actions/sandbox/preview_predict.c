@@ -122,12 +122,8 @@ static bool preview_predict_fences_member(const struct plan *plan, const struct 
 {
 	for (size_t i = 0; i < plan->steps.count; i++) {
 		const struct step *step = plan_step(plan, i);
-		bool fences = plan_step_fences(step);
-		const struct cluster_node *node =
-			fences && step->simulate_resource == NULL
-				? cluster_node_find(cluster, step->simulate_node)
-				: NULL;
-		if (node != NULL && pacemaker_node_is_online(node->pcmk))
+		if (plan_step_fences(step) && step->simulate_resource == NULL &&
+		    pacemaker_node_is_online(cluster_pacemaker_node(cluster, step->simulate_node)))
 			return true;
 	}
 	return false;

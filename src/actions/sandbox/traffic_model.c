@@ -42,10 +42,8 @@ static const struct cluster_vip *traffic_model_find_vip(const struct cluster *c,
 							const struct map *vips,
 							const struct hap_row *server)
 {
-	char address[NAMES_MAX];
 	char key[ADDRESS_KEY_SIZE];
-	if (!address_host(server->texts[HAP_ADDR], address, sizeof(address)) ||
-	    !address_key(address, key))
+	if (!names_host_key(server->texts[HAP_ADDR], key))
 		return NULL;
 	const size_t at = map_get(vips, key);
 	return at == MAP_NONE ? NULL : &c->vips[at];

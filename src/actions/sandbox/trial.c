@@ -109,7 +109,7 @@ static void forget_operations(struct xml_element *resource)
 	     op = next) {
 		const char *of = xml_edit_get(op, "call-id");
 		next = xml_edit_next(op, "lrm_rsc_op");
-		if (op != failure && call != NULL && same_text(call, of))
+		if (op != failure && same_text(call, of))
 			xml_edit_remove(op);
 	}
 	xml_edit_remove(failure);
