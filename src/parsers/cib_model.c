@@ -44,8 +44,7 @@ struct build {
 
 static const char *cib_model_filled(const struct element *element, int word)
 {
-	const char *value = element_get(element, word);
-	return text_is_empty(value) ? NULL : value;
+	return text_if_empty(element_get(element, word), NULL);
 }
 
 static const char *cib_model_get_either(const struct element *element, int word, int other)
@@ -161,7 +160,7 @@ static int cib_model_resource_kind(int word)
 	switch (word) {
 	case SW_PRIMITIVE: return CIB_PRIMITIVE;
 	case SW_GROUP: return CIB_GROUP;
-	case SW_CLONE: return CIB_CLONE;
+	case SW_CLONE:
 	case SW_MASTER: return CIB_CLONE;
 	case SW_BUNDLE: return CIB_BUNDLE;
 	case SW_TEMPLATE: return CIB_TEMPLATE;

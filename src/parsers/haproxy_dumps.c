@@ -112,8 +112,7 @@ static void haproxy_dumps_read_session(char *line, const struct clients_scope *s
 		else if (strcmp(name, "age") == 0)
 			age = value;
 	}
-	if (!same_text(backend, scope->backend) ||
-	    (scope->server != NULL && !same_text(server, scope->server)))
+	if (!same_text(backend, scope->backend) || !same_or_any(scope->server, server))
 		return;
 	VEC_ADD(sessions, struct clients_session,
 		.client = haproxy_dumps_read_client(source, arena),

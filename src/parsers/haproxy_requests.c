@@ -56,7 +56,7 @@ void haproxy_requests_read(char *text, const struct clients_scope *scope, struct
 	char log[256];
 	struct vec failed = { 0 };
 	const char *header = strsep(&text, "\n");
-	const bool is_cut = text != NULL && text_has_prefix(text, HAPROXY_REQUESTS_CUT "\n");
+	const bool is_cut = text_has_prefix(text, HAPROXY_REQUESTS_CUT "\n");
 	if (!text_has_prefix(header, HAPROXY_REQUESTS_HEADER) ||
 	    !haproxy_requests_scan(text, scope, &failed, answer)) {
 		answer->state = CLIENTS_NO_LOG;

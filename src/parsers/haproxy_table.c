@@ -626,8 +626,7 @@ static void haproxy_table_fill_row(struct haproxy_table *table, struct hap_row *
 static void haproxy_table_note_idle(struct haproxy_table *table, const struct hap_row *row)
 {
 	if (row->type != HAP_SERVER || row->status == NULL ||
-	    (row->state != HAP_STATE_MAINT && row->state != HAP_STATE_DRAIN &&
-	     row->state != HAP_STATE_DOWN))
+	    (!haproxy_is_maint_or_drain(row) && row->state != HAP_STATE_DOWN))
 		return;
 	/* The rest of other states changes with each check: "DOWN 1/2". */
 	size_t len = row->state == HAP_STATE_MAINT ? strlen(row->status) : 0;

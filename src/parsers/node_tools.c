@@ -45,7 +45,7 @@ static bool node_tools_read_slot(char *line, struct arena *arena, struct sbd_slo
 	*slot = (struct sbd_slot){
 		.node = arena_strdup(arena, node),
 		.message = arena_strdup(arena, message),
-		.sender = text_is_empty(sender) ? NULL : arena_strdup(arena, sender),
+		.sender = arena_strdup(arena, text_if_empty(sender, NULL)),
 	};
 	return true;
 }

@@ -88,7 +88,7 @@ static void read_collection(struct pacemaker_attrs *attrs, struct pcmk_resource 
 		r->declared_members = attr_int(attrs, W_NUMBER_RESOURCES);
 	if (r->kind == PCMK_CLONE)
 		r->promotable = attr_tri(attrs, W_MULTI_STATE);
-	if (r->kind == PCMK_CLONE || r->kind == PCMK_BUNDLE)
+	if (pacemaker_has_instances(r->kind))
 		r->unique = attr_tri(attrs, W_UNIQUE);
 	if (r->kind == PCMK_BUNDLE) {
 		r->image = attr_text(attrs, W_IMAGE);

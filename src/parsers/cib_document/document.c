@@ -434,8 +434,7 @@ static void document_link_references(const struct document_reader *reader)
 	for (size_t i = 0; i < reader->references.count; i++) {
 		const char *id = element_get(references[i], SW_ID_REF);
 		int word = id == NULL ? SW_TEMPLATE : references[i]->word;
-		size_t at =
-			map_get(&ids, id == NULL ? element_get(references[i], SW_TEMPLATE) : id);
+		size_t at = map_get(&ids, text_or(id, element_get(references[i], SW_TEMPLATE)));
 		struct element *const *items = elements.items;
 		const struct element *named = at < elements.count ? items[at] : NULL;
 		if (named != NULL && named->word == word)

@@ -285,7 +285,7 @@ static bool output_is_mixed(const struct st_cluster *cluster)
 		const char *set = output_feature_set(cluster, cluster->nodes.items[i]);
 		if (set != NULL && first != NULL && strcmp(first, set) != 0)
 			return true;
-		first = set == NULL ? first : set;
+		first = text_or(set, first);
 	}
 	return false;
 }

@@ -48,7 +48,7 @@ static struct pcmk_resource status_text_resources_new(enum pcmk_kind kind)
 		.maintenance = TRI_UNKNOWN,
 		.disabled = TRI_UNKNOWN,
 		.promotable = kind == PCMK_CLONE ? TRI_FALSE : TRI_UNKNOWN,
-		.unique = kind == PCMK_CLONE || kind == PCMK_BUNDLE ? TRI_FALSE : TRI_UNKNOWN,
+		.unique = pacemaker_has_instances(kind) ? TRI_FALSE : TRI_UNKNOWN,
 	};
 }
 
@@ -178,7 +178,7 @@ static enum status_read status_text_resources_add(struct status_reader *reader,
 		enum pcmk_kind around = status_text_resources_at(reader, set->index)->kind;
 		r.parent = set->index;
 		r.depth = (uint16_t)reader->depth;
-		if (around == PCMK_CLONE || around == PCMK_BUNDLE)
+		if (pacemaker_has_instances(around))
 			r.instance = set->members;
 		set->members++;
 	}
