@@ -367,7 +367,7 @@ static void calls_examine_process(struct calls_search *s, const struct calls_pro
 	descriptors_open(&walk, process_directory(process->pid, s->arena));
 	for (size_t i = 0; i < FILES_MAX && descriptors_next(&walk); i++) {
 		int64_t inode;
-		if (walk.inode == NULL || !num_i64(walk.inode, 1, INT64_MAX, &inode))
+		if (!num_i64(walk.inode, 1, INT64_MAX, &inode))
 			continue;
 		const struct calls_connection *found =
 			calls_find_connection(&s->connections, inode);

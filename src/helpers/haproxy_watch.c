@@ -462,7 +462,7 @@ void haproxy_watch_search(struct haproxy_watch *w, struct arena *arena)
 
 static bool haproxy_watch_needs_nonlocal_bind(const char *failure, struct arena *arena)
 {
-	return failure != NULL && strstr(failure, strerror(EADDRNOTAVAIL)) != NULL &&
+	return text_contains(failure, strerror(EADDRNOTAVAIL)) &&
 	       same_text(output_read_text(arena, "/proc/sys/net/ipv4/ip_nonlocal_bind"), "0\n");
 }
 

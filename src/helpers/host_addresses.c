@@ -35,8 +35,7 @@ static struct names host_addresses_list(const struct ifaddrs *all, bool loopback
 		char text[NAMES_MAX];
 		char key[ADDRESS_KEY_SIZE];
 		if (i->ifa_addr != NULL && ((i->ifa_flags & IFF_LOOPBACK) != 0) == loopback &&
-		    host_addresses_format(i->ifa_addr, text) && address_key(text, key) &&
-		    !address_key_is_local(key))
+		    host_addresses_format(i->ifa_addr, text) && names_routable_key(text, key))
 			VEC_PUSH(&list, const char *, arena_strdup(arena, text));
 	}
 	vec_sort(&list, sizeof(const char *), output_by_text);

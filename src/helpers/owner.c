@@ -566,20 +566,16 @@ static struct listener *owner_match(const struct vec *listeners, const char *add
 {
 	struct listener *everywhere = NULL;
 	const char *port = strrchr(address, ':');
-	char wanted_host[NAMES_MAX];
 	char wanted[ADDRESS_KEY_SIZE];
-	if (port == NULL || !address_host(address, wanted_host, sizeof(wanted_host)) ||
-	    !address_key(wanted_host, wanted))
+	if (port == NULL || !names_host_key(address, wanted))
 		return NULL;
 	VEC_FOREACH (struct listener, one, listeners) {
-		char host[NAMES_MAX];
 		char key[ADDRESS_KEY_SIZE];
 		if (!same_text(strrchr(one->address, ':'), port))
 			continue;
 		if (owner_is_wildcard(one->address))
 			everywhere = one;
-		else if (address_host(one->address, host, sizeof(host)) && address_key(host, key) &&
-			 strcmp(key, wanted) == 0)
+		else if (names_host_key(one->address, key) && strcmp(key, wanted) == 0)
 			return one;
 	}
 	return everywhere;

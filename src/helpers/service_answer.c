@@ -68,8 +68,7 @@ static bool service_is_here(const char *address)
 	char host[NAMES_MAX];
 	char wanted[ADDRESS_KEY_SIZE];
 	bool here = false;
-	if (!address_host(address, host, sizeof(host)) || !address_key(host, wanted) ||
-	    getifaddrs(&all) == -1)
+	if (!names_host_key(address, wanted) || getifaddrs(&all) == -1)
 		return false;
 	for (const struct ifaddrs *i = all; i != NULL && !here; i = i->ifa_next) {
 		int family = i->ifa_addr == NULL ? AF_UNSPEC : i->ifa_addr->sa_family;
@@ -101,10 +100,10 @@ static void service_failures_print(const struct service_args *asked, const struc
 	char node[256] = "";
 	const char *why = triage_unit(&service, NULL, at_ms, arena).text;
 	gethostname(node, sizeof(node) - 1);
-	printf("%s %s holter-service-ask[%d]: %s lost its service: %s %s failed%s%s\n",
+	printf("%s %s holter-service-ask[%d]: %s lost its service: %s %s failed%s\n",
 	       clock_moment(at_ms, when), node, (int)getpid(), asked->server,
 	       owner->container == NULL ? "unit" : "container", service_name(&service, arena),
-	       why == NULL ? "" : ": ", text_or(why, ""));
+	       arena_prefixed(arena, ": ", why));
 }
 
 /* Finds systemd's warnings about a unit: "1798052044.123456 node1 systemd[1]: web.service: Failed with result 'exit-code'." */
