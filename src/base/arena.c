@@ -10,7 +10,6 @@
 
 #include "base/bytes.h"
 #include "base/mem.h"
-#include "base/text.h"
 
 #define ARENA_SMALL_BLOCK   ((size_t)256)
 #define ARENA_FIRST_BLOCK   ((size_t)4 * 1024)
@@ -181,7 +180,7 @@ const char *arena_prefixed(struct arena *arena, const char *prefix, const char *
 const char *arena_join(struct arena *arena, const char *list, const char *separator,
 		       const char *item)
 {
-	if (text_is_empty(list))
+	if (list == NULL || list[0] == '\0')
 		return arena_strdup(arena, item);
 	return arena_printf(arena, "%s%s%s", list, separator, item);
 }
