@@ -829,10 +829,13 @@ static void history_shift_row(struct history_row *row, int64_t by_ms)
 
 static void history_shift_meter(struct request_meter *meter, int64_t by_ms)
 {
+	struct lulls *lulls = &meter->signs.lulls;
 	int64_t *const times[] = { &meter->seen_ms,         &meter->series.alarm_ms,
 				   &meter->signs.served_ms, &meter->signs.failed_ms,
 				   &meter->signs.read_ms,   &meter->signs.reloaded_ms,
-				   &meter->round_ms };
+				   &meter->round_ms,        &lulls->used_ms,
+				   &lulls->from_ms,         &lulls->to_ms,
+				   &lulls->resumed_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		if (*times[i] > 0)
 			history_shift(times[i], by_ms);
