@@ -64,6 +64,9 @@ class MessyStories(Case):
             with self.subTest(seed):
                 self.assertNotIn("HAProxy was not responding", self.check("--messy", seed))
 
+    def test_two_faults_stay_two_if_one_cleanup_ends_both(self):
+        self.assertRegex(self.check("--messy", "700061"), r"\ds card: api-clone")
+
     def test_one_fault_stays_one_incident(self):
         for kind, seed in ONE_FAULT.items():
             with self.subTest(kind):

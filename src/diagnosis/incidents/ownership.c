@@ -345,6 +345,9 @@ static bool ownership_was_symptom(const struct incident_update *update,
 		 incident_is_within(update, part->it.served_ms, INCIDENT_SPREAD_MS));
 	if (has_escalated)
 		return !location->is_standing;
+	/* One cleanup can restart the resources of several faults. */
+	if (whole->first->problem->id == PROBLEM_TRANSITION_RUNNING && whole->it.cost_count > 0)
+		return false;
 	return whole->it.location.depth < DEPTH_NODE && !part->it.is_waiting &&
 	       !location->is_standing;
 }
