@@ -37,7 +37,7 @@ int64_t chosen_end_ms(const struct saved_history *saved)
 bool chosen_has_log(const struct saved_history *saved)
 {
 	for (size_t i = 0; i < saved->document_count; i++) {
-		if (saved_form_is_log(saved->documents[i].form))
+		if (document_is_log(saved->documents[i].form))
 			return true;
 	}
 	return false;

@@ -88,10 +88,10 @@ static void demo_on_past(void *user, const struct outcome *outcome)
 {
 	struct demo_simulation *simulation = user;
 	simulation->past_job = NULL;
-	if (outcome_succeeded(outcome))
+	if (request_succeeded(outcome))
 		simulation->recording = folder_path(simulation->past_dir);
 	else
-		log_warning("the demo has no history: %s", outcome_complaint(outcome));
+		log_warning("the demo has no history: %s", request_complaint(outcome));
 }
 
 static bool demo_start_past(struct demo_simulation *simulation, struct error *err)

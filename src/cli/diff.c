@@ -180,8 +180,7 @@ static size_t diff_find_cib(const struct side *side)
 {
 	const struct replay_state_source *pacemaker = &side->replay_state->sources[0];
 	size_t at = pacemaker->cib != REPLAY_STATE_NONE ? pacemaker->cib : pacemaker->document;
-	bool is_cib =
-		at != REPLAY_STATE_NONE && saved_form_has_cib(side->saved->documents[at].form);
+	bool is_cib = at != REPLAY_STATE_NONE && document_has_cib(side->saved->documents[at].form);
 	return is_cib ? at : REPLAY_STATE_NONE;
 }
 

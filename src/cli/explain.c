@@ -258,7 +258,7 @@ static bool explain_archive(struct explain *explain, const char *path, struct er
 	for (size_t i = 0; i < saved->document_count; i++) {
 		struct bytes text = { 0 };
 		struct error why;
-		if (!saved_form_is_log(saved->documents[i].form))
+		if (!document_is_log(saved->documents[i].form))
 			continue;
 		if (!saved_history_read(saved, i, &text, &why))
 			sheet_line(&explain->sheet, 0, "Not read completely: %s", why.text);

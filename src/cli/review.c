@@ -728,7 +728,7 @@ static bool review_has_only_confs(const struct saved_history *saved)
 	bool has_conf = false;
 	for (size_t i = 0; i < saved->document_count; i++) {
 		const enum saved_form form = saved->documents[i].form;
-		if (saved_form_has_cib(form))
+		if (document_has_cib(form))
 			return false;
 		has_conf = has_conf || review_document_daemon(form) != CONF_DAEMON_COUNT;
 	}

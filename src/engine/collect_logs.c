@@ -335,7 +335,7 @@ static void collect_set_reason(struct question *question, const struct outcome *
 {
 	static const char denied[] = "ermission denied";
 	static const char corosync[] = "/var/log/c";
-	const char *line = outcome_complaint(outcome);
+	const char *line = request_complaint(outcome);
 	const char *at = strstr(line, denied);
 	while (at != NULL && line + strcspn(line, "\n") < at)
 		line = lines_skip(line);
@@ -415,7 +415,7 @@ static void collect_on_done(void *user, const struct outcome *outcome)
 	question->is_usable = question->answer.len > 0 &&
 			      !(question->what == FENCING && outcome->exit_status != 0);
 	if (question->what == BALANCER_LOADED)
-		question->is_usable = outcome_succeeded(outcome);
+		question->is_usable = request_succeeded(outcome);
 	question->lacks_program = outcome->exit_status == EXIT_NOT_FOUND;
 	collect_set_reason(question, outcome);
 	if (question->what == JOURNAL || question->what == JOURNAL_START)

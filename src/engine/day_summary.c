@@ -157,7 +157,7 @@ static void day_summary_on_done(void *user, const struct outcome *outcome)
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
 		arena_free(arena);
-		query_end(&summary->query, outcome_complaint(outcome),
+		query_end(&summary->query, request_complaint(outcome),
 			  outcome->transport == TRANSPORT_TIMEOUT);
 		return;
 	}

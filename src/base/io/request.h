@@ -158,13 +158,13 @@ struct outcome {
 };
 
 /* Whether a command ran to its end, and exited with status 0. */
-static inline bool outcome_succeeded(const struct outcome *outcome)
+static inline bool request_succeeded(const struct outcome *outcome)
 {
 	return outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
 }
 
 /* Why the transport failed, or else the command's standard error. May be "". */
-static inline const char *outcome_complaint(const struct outcome *outcome)
+static inline const char *request_complaint(const struct outcome *outcome)
 {
 	return outcome->reason[0] != '\0' ? outcome->reason : outcome->stderr_text;
 }

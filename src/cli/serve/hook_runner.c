@@ -198,7 +198,7 @@ static void hook_runner_done(void *user, const struct outcome *outcome)
 	delivery->job = NULL;
 	hook_runner_end_delivery(m, &m->waiting.items[at]);
 	m->changed = true;
-	if (outcome_succeeded(outcome)) {
+	if (request_succeeded(outcome)) {
 		messages_file_waiting_remove(&m->waiting, at);
 		hook_runner_save(m);
 		/* The command works again. */

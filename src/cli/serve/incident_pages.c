@@ -108,8 +108,8 @@ static void incident_pages_on_done(void *user, const struct outcome *outcome)
 {
 	struct incident_pages *pages = user;
 	struct incident_page *page = &pages->pages[pages->next];
-	const bool is_there = outcome_succeeded(outcome) && pages->answer.len > 0;
-	const char *reason = outcome_complaint(outcome);
+	const bool is_there = request_succeeded(outcome) && pages->answer.len > 0;
+	const char *reason = request_complaint(outcome);
 	pages->next = (pages->next + 1) % PAGES;
 	pages->job = NULL;
 	free(page->recording);

@@ -43,13 +43,13 @@ enum saved_form {
 	SAVED_FORM_COUNT
 };
 
-static inline bool saved_form_is_log(enum saved_form form)
+static inline bool document_is_log(enum saved_form form)
 {
 	return form == SAVED_LOG || form == SAVED_JOURNAL || form == SAVED_COROSYNC_LOG;
 }
 
 /* With or without a status. */
-static inline bool saved_form_has_cib(enum saved_form form)
+static inline bool document_has_cib(enum saved_form form)
 {
 	return form == SAVED_CIB || form == SAVED_CONFIGURATION;
 }

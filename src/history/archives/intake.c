@@ -61,7 +61,7 @@ struct unnamed_known intake_find_known(const struct saved_list *list)
 {
 	struct unnamed_known known = { .has_log = false };
 	VEC_FOREACH (const struct saved_document, document, &list->documents) {
-		known.has_log = known.has_log || saved_form_is_log(document->form);
+		known.has_log = known.has_log || document_is_log(document->form);
 		known.has_state = known.has_state || document->form == SAVED_CIB ||
 				  (document->form == SAVED_STATUS && !document->is_text);
 	}

@@ -334,7 +334,7 @@ static bool timeline_read_document(struct timeline_maker *m, uint32_t at, struct
 	if (turn == TURN_STATE)
 		return timeline_read_state(m, at, err);
 	bool ok = saved_history_read(m->saved, at, &text, err);
-	if (!ok && text.len > 0 && saved_form_is_log(document->form)) {
+	if (!ok && text.len > 0 && document_is_log(document->form)) {
 		timeline_add_note(m, arena_printf(m->reported.arena,
 						  "%s; only the intact data was read", err->text));
 		ok = true;
@@ -653,7 +653,7 @@ static void timeline_find_log_zone(struct timeline_maker *m)
 		return;
 	for (size_t i = m->count; i-- > 0;) {
 		enum saved_form form = m->saved->documents[m->order[i]].form;
-		if (saved_form_is_log(form) && timeline_match_inputs(m, m->order[i]))
+		if (document_is_log(form) && timeline_match_inputs(m, m->order[i]))
 			return;
 	}
 }
