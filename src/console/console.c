@@ -353,20 +353,14 @@ static bool console_write_kept(const struct console *console, const char *path, 
 	return ok;
 }
 
-/* Applies the configuration of the host, then that of the user. Under sudo the environment is the invoking user's, whose files must not
- * control root. */
+/* Applies the configuration of the host, then that of the user. */
 static void console_arrange_as_configured(struct console *console)
 {
 	struct arena *arena = arena_new();
-	const char *xdg = getenv("XDG_CONFIG_HOME");
-	const char *home = getenv("HOME");
+	const char *own = settings_user_file("console", arena);
 	console_arrange(console, HOLTER_SYSCONFDIR "/holter/console");
-	if (geteuid() == 0 && getenv("SUDO_UID") != NULL)
-		xdg = home = NULL;
-	if (xdg != NULL && xdg[0] == '/')
-		console_arrange(console, arena_printf(arena, "%s/holter/console", xdg));
-	else if (home != NULL && home[0] == '/')
-		console_arrange(console, arena_printf(arena, "%s/.config/holter/console", home));
+	if (own != NULL)
+		console_arrange(console, own);
 	arena_free(arena);
 }
 
