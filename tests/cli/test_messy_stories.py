@@ -17,6 +17,12 @@ ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the
              "a resource restarts on a node that has recovered": 1078,
              "a later outage does not reach back to an unseen fencing": 500141}
 
+# The checks of the outputs against each other.
+FIGURES = "duration|start|requests|identity|shown|crash"
+
+ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 63, "an alert passes to another incident": 71,
+              "an incident without costs precedes an outage": 8, "an outage begins with a symptom that is merged": 142}
+
 
 class MessyStories(Case):
     def test_every_output_tells_the_same_true_story(self):
@@ -71,6 +77,11 @@ class MessyStories(Case):
         for kind, seed in ONE_FAULT.items():
             with self.subTest(kind):
                 self.check("--messy", str(seed))
+
+    def test_every_output_has_the_figures_of_the_card(self):
+        for kind, seed in ONE_FIGURE.items():
+            with self.subTest(kind):
+                self.assertNotRegex(play("--messy", "--show", str(seed)), rf"(?m)^({FIGURES}):")
 
 
 if __name__ == "__main__":

@@ -51,6 +51,11 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 		cost->unplaced_ms += part->unplaced_ms;
 		cost->failed_requests += part->failed_requests;
 		cost->counted = MAX(cost->counted, part->counted);
+		/* The recording then has the outage under the incident that continues it. */
+		if (part->down_to_ms > cost->down_to_ms) {
+			cost->down_from_ms = part->down_from_ms;
+			cost->down_to_ms = part->down_to_ms;
+		}
 	}
 	map_done(&index);
 }

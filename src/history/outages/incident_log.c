@@ -134,6 +134,7 @@ static void incident_log_update(struct incident_log *incident_log,
 		/* Requests that were still open at the end are counted afterward. */
 		known->services = entry->services;
 		known->costs = entry->costs;
+		known->summary = entry->services.count > 0 ? entry->summary : NULL;
 		return;
 	}
 	if (index == MAP_NONE) {
@@ -224,7 +225,7 @@ void incident_log_note(struct incident_log *incident_log, int64_t at_ms, const s
 		const struct incident_log_entry *entry =
 			(const struct incident_log_entry *)entries->items + i;
 		incident_log_update(incident_log, entry, at_ms);
-		for (size_t k = 0; k < entry->services.count; k++) {
+		for (size_t k = 0; entry->merged_into == NULL && k < entry->services.count; k++) {
 			if (entry->costs[k].down_from_ms > 0)
 				incident_log_note_outage(incident_log, entry, &entry->costs[k],
 							 at_ms);
