@@ -324,7 +324,7 @@ static struct statement headline_in_past(struct statement statement, bool is_ove
 }
 
 /* What an incident has cost one service, or the worst of several. */
-struct toll {
+struct cost_figures {
 	size_t count; /* of services that were seen to fail */
 	const char *service; /* the last of them */
 	bool was_down; /* all of them, for most of their time */
@@ -333,21 +333,21 @@ struct toll {
 	int64_t failed_requests; /* in all */
 };
 
-static struct toll headline_find_toll(const struct service_cost *cost)
+static struct cost_figures headline_find_figures(const struct service_cost *cost)
 {
 	const bool was_down = live_incident_was_mostly_down(cost);
 	const int64_t downtime_ms = live_incident_downtime_ms(cost);
-	return (struct toll){ .was_down = was_down,
-			      .ms = was_down ? downtime_ms : cost->failing_ms,
-			      .downtime_ms = downtime_ms };
+	return (struct cost_figures){ .was_down = was_down,
+				      .ms = was_down ? downtime_ms : cost->failing_ms,
+				      .downtime_ms = downtime_ms };
 }
 
-static struct toll headline_sum_costs(const struct live_incident *incident)
+static struct cost_figures headline_sum_costs(const struct live_incident *incident)
 {
-	struct toll sum = { .was_down = true };
+	struct cost_figures sum = { .was_down = true };
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
-		const struct toll own = headline_find_toll(cost);
+		const struct cost_figures own = headline_find_figures(cost);
 		sum.failed_requests += cost->failed_requests;
 		if (cost->is_alias || !live_incident_was_hit(cost))
 			continue;
@@ -366,25 +366,25 @@ static void headline_add_duration(struct bytes *out, const char *text, int64_t m
 }
 
 /* " for 8s (3s of downtime)": a report has the second figure, so it is given if it differs. */
-static void headline_add_times(struct bytes *out, const struct toll *toll)
+static void headline_add_times(struct bytes *out, const struct cost_figures *figures)
 {
-	const int64_t downtime_s = (toll->downtime_ms + 500) / 1000;
-	headline_add_duration(out, toll->count > 1 ? " for up to " : " for ", toll->ms);
-	if (downtime_s > 0 && downtime_s < (toll->ms + 500) / 1000)
+	const int64_t downtime_s = (figures->downtime_ms + 500) / 1000;
+	headline_add_duration(out, figures->count > 1 ? " for up to " : " for ", figures->ms);
+	if (downtime_s > 0 && downtime_s < (figures->ms + 500) / 1000)
 		bytes_printf(out, " (%s of downtime)", CLOCK_DURATION(downtime_s * 1000));
 }
 
 /* "; 11 services were down for up to 8s", or nothing if none was seen to fail. */
-static void headline_add_toll(struct bytes *out, const struct toll *toll)
+static void headline_add_figures(struct bytes *out, const struct cost_figures *figures)
 {
-	const char *state = toll->was_down ? "down" : "failing";
-	if (toll->count == 0)
+	const char *state = figures->was_down ? "down" : "failing";
+	if (figures->count == 0)
 		return;
-	if (toll->count > 1)
-		bytes_printf(out, "; %zu services were %s", toll->count, state);
+	if (figures->count > 1)
+		bytes_printf(out, "; %zu services were %s", figures->count, state);
 	else
-		bytes_printf(out, "; %s was %s", toll->service, state);
-	headline_add_times(out, toll);
+		bytes_printf(out, "; %s was %s", figures->service, state);
+	headline_add_times(out, figures);
 }
 
 bool headline_is_clean_stop(const struct live_incident *incident)
@@ -426,10 +426,10 @@ static void headline_add_requests(struct bytes *out, const struct live_incident 
 
 const char *headline_costs(const struct live_incident *incident, struct arena *arena)
 {
-	const struct toll toll = headline_sum_costs(incident);
+	const struct cost_figures figures = headline_sum_costs(incident);
 	struct bytes out = { 0 };
-	headline_add_toll(&out, &toll);
-	headline_add_requests(&out, incident, toll.failed_requests);
+	headline_add_figures(&out, &figures);
+	headline_add_requests(&out, incident, figures.failed_requests);
 	const char *text = text_or(arena_take(arena, &out), "");
 	return text + strspn(text, "; ");
 }
@@ -439,28 +439,28 @@ static const char *headline_with_costs(const struct live_incident *incident,
 				       struct statement statement, struct arena *arena)
 {
 	const struct live_incident past = live_incident_in_hindsight(incident);
-	const struct toll toll = headline_sum_costs(incident);
-	const bool is_subject = toll.count == 1 && same_text(toll.service, statement.name);
+	const struct cost_figures figures = headline_sum_costs(incident);
+	const bool is_subject = figures.count == 1 && same_text(figures.service, statement.name);
 	/* "web was down" must not get the length of the failures around that outage. */
 	const bool is_named = past.location.depth <= DEPTH_SERVERS && statement.verb == VERB_WAS &&
 			      statement.location == NULL &&
-			      (toll.downtime_ms == toll.ms || toll.downtime_ms == 0 ||
+			      (figures.downtime_ms == figures.ms || figures.downtime_ms == 0 ||
 			       headline_is_general(&past));
 	struct bytes out = { 0 };
 	bytes_append_string(&out, sentence_whole(&statement, arena));
 	if (is_subject && !is_named)
-		bytes_printf(&out, "; it was %s", toll.was_down ? "down" : "failing");
+		bytes_printf(&out, "; it was %s", figures.was_down ? "down" : "failing");
 	if (is_subject)
-		headline_add_times(&out, &toll);
-	else if (toll.count > 0)
-		headline_add_toll(&out, &toll);
+		headline_add_times(&out, &figures);
+	else if (figures.count > 0)
+		headline_add_figures(&out, &figures);
 	else if (incident->began_ms >= 0 && incident->ended_ms >= incident->began_ms + 1000)
 		headline_add_duration(&out, "; over after ",
 				      incident->ended_ms - incident->began_ms);
-	if (toll.count > 0 && incident->outage_count > 1)
+	if (figures.count > 0 && incident->outage_count > 1)
 		bytes_printf(&out, " in total, over %u outages", incident->outage_count);
-	headline_add_requests(&out, incident, toll.failed_requests);
-	if (toll.failed_requests > 0)
+	headline_add_requests(&out, incident, figures.failed_requests);
+	if (figures.failed_requests > 0)
 		bytes_append_string(&out, tcp_services_caveat(incident->uncounted, arena));
 	return arena_take(arena, &out);
 }
@@ -502,12 +502,14 @@ const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
-	const struct toll toll = headline_find_toll(cost);
+	const struct cost_figures figures = headline_find_figures(cost);
 	const bool is_timed = live_incident_was_hit(cost) || cost->is_failing;
 	const bool was_degraded = !is_timed || cost->spared_ms > 0;
-	bytes_append_string(&text, toll.was_down ? "down" : was_degraded ? "degraded" : "failing");
+	bytes_append_string(&text, figures.was_down ? "down"
+				   : was_degraded   ? "degraded"
+						    : "failing");
 	if (is_timed)
-		headline_add_times(&text, &toll);
+		headline_add_times(&text, &figures);
 	if (cost->is_failing)
 		bytes_append_string(&text, " so far");
 	headline_add_requests(&text, incident, cost->failed_requests);
