@@ -21,7 +21,8 @@ ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the
 FIGURES = "duration|start|requests|identity|shown|crash"
 
 ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 63, "an alert passes to another incident": 71,
-              "an incident without costs precedes an outage": 8, "an outage begins with a symptom that is merged": 142}
+              "an incident without costs precedes an outage": 8, "an outage begins with a symptom that is merged": 142,
+              "a lost node takes over the last problem of an alert": 700126}
 
 
 class MessyStories(Case):

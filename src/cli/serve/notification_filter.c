@@ -263,6 +263,11 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 				       const struct live_incident *incident)
 {
 	struct arena *arena = look->index.arena;
+	/* Another one can take over a last problem, but the message has the id of its own. */
+	const struct live_incident *own =
+		live_incident_find(look->problems, alert->message.texts[MESSAGE_INCIDENT]);
+	if (own != NULL && own->merged_into == NULL)
+		incident = own;
 	struct live_incident shown = *incident;
 	if (shown.phase != LIVE_OVER)
 		shown.ended_ms = alert->gone_ms;
