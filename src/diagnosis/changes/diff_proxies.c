@@ -214,11 +214,6 @@ static bool diff_proxies_compare_role(struct diff *d, struct diff_instance *in, 
 	return true;
 }
 
-static bool diff_proxies_is_planned(const struct hap_row *row)
-{
-	return haproxy_is_maint_or_drain(row);
-}
-
 static void diff_proxies_compare_row(struct diff *d, const struct diff_instance *in, size_t i)
 {
 	const struct hap_row *row = &in->now->rows[i];
@@ -231,8 +226,10 @@ static void diff_proxies_compare_row(struct diff *d, const struct diff_instance 
 	} else if (edit == ROW_NEW_STATE && diff_room(d)) {
 		const struct statement statement =
 			diff_proxies_describe_state(d, in, row, old->state, &severity);
+		const bool is_planned =
+			haproxy_is_maint_or_drain(old) || haproxy_is_maint_or_drain(row);
 		diff_proxies_add(d, in, row, severity, diff_proxies_digest_state(d, row), statement)
-			->change = !diff_proxies_is_planned(old) && !diff_proxies_is_planned(row);
+			->change = !is_planned;
 	}
 }
 
