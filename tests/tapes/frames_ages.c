@@ -151,7 +151,10 @@ static void frames_ages_note_outages(struct frames_ages *ages, const struct fram
 	struct frames_period *hit = &ages->hit;
 	if (is_hit && !hit->holds && now_ms - hit->last_ms > APART_MS) {
 		ages->is_counted = false;
-		ages->outage_ms = now_ms - MIN(frames_ages_find_span(page), APART_MS);
+		/* The counters later show what failed while a poll was timing out. */
+		const bool is_blind = strstr(page->text, "holter cannot reach the cluster") != NULL;
+		ages->outage_ms =
+			now_ms - (is_blind ? LATE_MS : MIN(frames_ages_find_span(page), APART_MS));
 	}
 	ages->outage_count += is_certain && !ages->is_counted;
 	ages->is_counted |= is_certain;
