@@ -319,6 +319,8 @@ def compare(story, folder):
                 wrong.append(f"{name} has {count} incidents in which {node} was fenced")
         if any("wiki-group down" in line for line in lines):
             wrong.append(f"{name} counts wiki twice")
+        if any(line.count("ticket 7") > 1 and line.startswith(OPERATOR) for line in lines):
+            wrong.append(f"{name} gives an action as its own reason")
         if any("root changed" in line for line in lines):
             wrong.append(f"{name} blames root")
         if story.action and name not in ("incident", "report"):

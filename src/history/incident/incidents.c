@@ -924,7 +924,8 @@ static void incident_explain(const struct finder *f, struct incident *incident)
 		incident_add_reason(incident, (struct incident_reason){ .text = change->text });
 	incident_find_clues(f, incident);
 	incident_find_later_reason(f, incident);
-	if (incident->recorded != NULL)
+	/* Planned work keeps its own sentence. */
+	if (incident->recorded != NULL && !incident->planned)
 		incident_explain_recorded(incident, main);
 	/* Nothing went wrong, and a person typed a command for it. */
 	if (incident->severity == SEVERITY_OK && incident->why_count > 0 &&
