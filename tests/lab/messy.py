@@ -252,7 +252,7 @@ def look_back(shift, began, seen):
 
 def durations(text):
     """The seconds of each downtime that a text states."""
-    found = re.findall(r"(?:down|failing) for (?:up to |about )?(?:(\d+)m\b ?)?(?:([\d.]+)s)?", text)
+    found = re.findall(r"(?:down|downtime|failing) for (?:up to |about )?(?:(\d+)m\b ?)?(?:([\d.]+)s)?", text)
     return [60 * int(minutes or 0) + float(seconds or 0) for minutes, seconds in found if minutes or seconds]
 
 
