@@ -90,6 +90,17 @@ class Unreached(Case):
         self.assertIn("web 90.000% about 81% - - 30s missed about 120 requests over", text)
         self.assertRegex(cli_case.run("report", self.recording, "--format=csv").stdout, r",81\.000,2700,270,300\n")
 
+    def bounds(self, *records):
+        self.record(haproxy(0), *records, numbers(300, "requests 300000\nweb 2700 270"), about=SERIES)
+        web = self.web()
+        return [web["requests_unreached_min"], web["requests_unreached_max"]]
+
+    def test_the_estimate_has_bounds(self):
+        self.assertEqual(self.bounds(haproxy(100, frontend="STOP"), haproxy(130)), [218, 387])
+
+    def test_an_outage_that_haproxy_has_counted_leaves_no_doubt(self):
+        self.assertEqual(self.bounds(haproxy(100, "DOWN"), haproxy(130)), [0, 0])
+
     def test_the_share_names_the_tcp_services(self):
         self.record(redis(0, ("UP", "L7OK")), numbers(300, "requests 300000\ndb 3000 30"), about=SERIES)
         self.assertIn("that reached HAProxy, not counting errors in sessions of db.", " ".join(cli_case.run("report", self.recording).stdout.split()))

@@ -23,7 +23,8 @@
 /* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
  * such as whether an operator asked for it. Without one, the result has no cause. */
 static struct availability_outage watched_outages_describe(const struct vec *estimates,
-							   const struct availability_unknown *time)
+							   const struct availability_unknown *time,
+							   bool was_down)
 {
 	struct availability_outage found = { .is_unlogged = true };
 	struct availability_outage *best = &found;
@@ -42,6 +43,11 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 	best->reached_ms -= reached_ms;
 	found = *best;
 	found.reached_ms = reached_ms;
+	/* A state would show an outage that HAProxy has seen, and a share is what it has counted. */
+	if (most_ms <= 0 || found.counts_len > 0) {
+		found.is_unreached = was_down;
+		found.reached_ms = 0;
+	}
 	found.from_ms = time->from_ms;
 	found.to_ms = time->to_ms;
 	found.from_within_ms = -1;
@@ -123,14 +129,10 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	availability_subtract(&whole, w->gaps, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage outage =
-			watched_outages_describe(&w->service->outages, part);
+			watched_outages_describe(&w->service->outages, part, recorded->was_down);
 		if (!watched_outages_is_confirmed(recorded, &outage))
 			continue;
 		outage.incident = recorded->id;
-		/* A state would show an outage that HAProxy has seen. */
-		outage.is_unreached |= recorded->was_down &&
-				       availability_find_during(&w->service->outages, part->from_ms,
-								part->to_ms - 1) == NULL;
 		outage.open = recorded->is_open || part->to_ms < recorded->to_ms;
 		if (!outage.planned)
 			snprintf(outage.cause, sizeof(outage.cause), "%s", recorded->what);

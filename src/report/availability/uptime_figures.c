@@ -6,6 +6,7 @@
 #include "report/availability/uptime_figures.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,12 @@
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
 #include "history/timeline/timeline.h"
+
+/* Polls give the length of an outage to within this. */
+#define OUTAGE_ERROR_MS 3000
+
+/* Chance exceeds so many standard deviations in about 1 of 400 counts. */
+#define SCATTER_SIGMAS 3
 
 static int uptime_by_kind(const void *a, const void *b)
 {
@@ -128,16 +135,49 @@ char *uptime_available(const struct availability_entity *entity, char out[static
 	return uptime_percent(uptime_available_ppm(entity), out);
 }
 
+/* The requests that a service gets in a time, by its average while it could be reached. */
+static double uptime_expect_requests(const struct availability_entity *entity, int64_t ms)
+{
+	const int64_t reached_ms = entity->known_ms - availability_unreached_ms(entity);
+	return reached_ms <= 0 ? 0 : (double)entity->requests * (double)ms / (double)reached_ms;
+}
+
+/* Its sum with the counted ones must not overflow. */
+static int64_t uptime_limit_estimate(const struct availability_entity *entity, double count)
+{
+	const int64_t room = (INT64_MAX - entity->requests) / 2;
+	return (int64_t)fmin(fmax(count, 0), (double)room);
+}
+
 int64_t uptime_estimate_unreached(const struct availability_entity *entity)
 {
-	const int64_t unreached_ms = availability_unreached_ms(entity);
-	const int64_t reached_ms = entity->known_ms - unreached_ms;
-	if (reached_ms <= 0)
-		return 0;
-	const double count = (double)entity->requests * (double)unreached_ms / (double)reached_ms;
-	/* Its sum with the counted ones must not overflow. */
-	const int64_t room = (INT64_MAX - entity->requests) / 2;
-	return (int64_t)MIN(count, (double)room);
+	return uptime_limit_estimate(
+		entity, uptime_expect_requests(entity, availability_unreached_ms(entity)));
+}
+
+/* How far a count can be from the expected one by chance, which also affects the average. */
+static double uptime_find_scatter(const struct availability_entity *entity, double expected)
+{
+	return SCATTER_SIGMAS * sqrt(expected * (1 + expected / (double)entity->requests));
+}
+
+struct uptime_range uptime_bound_unreached(const struct availability_entity *entity)
+{
+	int64_t least_ms = 0;
+	int64_t most_ms = 0;
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
+		const int64_t ms = MAX(outage->to_ms - outage->from_ms - outage->reached_ms, 0);
+		if (!outage->is_unreached)
+			continue;
+		least_ms += outage->at_most ? 0 : MAX(ms - OUTAGE_ERROR_MS, 0);
+		most_ms += ms + OUTAGE_ERROR_MS;
+	}
+	const double least = uptime_expect_requests(entity, least_ms);
+	const double most = uptime_expect_requests(entity, most_ms);
+	return (struct uptime_range){
+		uptime_limit_estimate(entity, least - uptime_find_scatter(entity, least)),
+		uptime_limit_estimate(entity, most + uptime_find_scatter(entity, most)),
+	};
 }
 
 int64_t uptime_served_ppm(const struct availability_entity *entity)

@@ -88,6 +88,15 @@ char *uptime_available(const struct availability_entity *entity, char out[static
  * such a time. */
 int64_t uptime_estimate_unreached(const struct availability_entity *entity);
 
+struct uptime_range {
+	int64_t least;
+	int64_t most;
+};
+
+/* The bounds of that estimate, if the clients kept their average rate. Requests must have been
+ * counted. */
+struct uptime_range uptime_bound_unreached(const struct availability_entity *entity);
+
 /* The share of all its requests, also of those, that were served, in millionths; -1: none were
  * counted. */
 int64_t uptime_served_ppm(const struct availability_entity *entity);

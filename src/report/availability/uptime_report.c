@@ -281,10 +281,13 @@ static void uptime_emit_entity(struct emitter *e, const struct uptime_report *re
 		emit_text(e, "bundle", entity->bundle);
 	emit_number(e, "available_ppm", uptime_available_ppm(entity));
 	if (entity->requests > 0) {
+		const struct uptime_range unreached = uptime_bound_unreached(entity);
 		emit_number(e, "served_ppm", uptime_served_ppm(entity));
 		emit_number(e, "requests", entity->requests);
 		emit_number(e, "requests_failed", entity->failed);
 		emit_number(e, "requests_unreached", uptime_estimate_unreached(entity));
+		emit_number(e, "requests_unreached_min", unreached.least);
+		emit_number(e, "requests_unreached_max", unreached.most);
 	}
 	emit_number(e, "recorded_ms", entity->known_ms);
 	emit_number(e, "up_ms", entity->up_ms);
