@@ -597,7 +597,10 @@ static size_t cause_find_unstopped(const struct finder *f, size_t at)
 		const struct timeline_event *before = &f->events[i];
 		if (i == at || !same_text(before->node, node))
 			continue;
-		if (KIND_IN(before->kind, KIND(NODE_JOINED) | KIND(NODE_LOST)))
+		/* An earlier fencing has settled it, even if nobody saw the node return. */
+		if (KIND_IN(before->kind, KIND(NODE_JOINED) | KIND(NODE_LOST)) ||
+		    (before->kind == TIMELINE_FENCED &&
+		     f->events[at].at_ms - before->at_ms > PAUSE_MS))
 			return TIMELINE_NO_CAUSE;
 		if ((before->flags & TIMELINE_DID_NOT_STOP) != 0)
 			return i;
