@@ -208,13 +208,29 @@ static struct event event_summaries_of_action(const struct summary_context *t,
 	return summary;
 }
 
-/* Moves the events of one summary to another, or to none. */
-static void event_summaries_move(struct events *events, uint64_t from, uint64_t to)
+/* Moves the events of one summary, up to a time, to another or to none. */
+static void event_summaries_move(struct events *events, uint64_t from, uint64_t to,
+				 int64_t until_ms)
 {
 	for (size_t i = 0; i < events->ring.count; i++) {
 		struct event *event = ring_edit(&events->ring, i);
-		if (event->summary == from)
+		if (event->summary == from && event->wall_ms < until_ms)
 			event->summary = to;
+	}
+}
+
+/* An incident that fails again keeps its id and its summary. The events from before that belong to
+ * the closed copy, which was first seen at the same time. */
+static void event_summaries_take_earlier(const struct summary_context *t,
+					 const struct live_incident *closed)
+{
+	for (size_t i = 0; i < t->all->open_count; i++) {
+		const struct live_incident *later = &t->all->items[i];
+		const uint64_t from = event_summaries_number(t->events, later->id);
+		if (later->seen_ms == closed->seen_ms && from != 0)
+			event_summaries_move(t->events, from,
+					     event_summaries_number(t->events, closed->id),
+					     later->began_ms - SLACK_MS);
 	}
 }
 
@@ -243,13 +259,17 @@ static bool event_summaries_update(const struct summary_context *t,
 			: old->lasted_ms > 0 && is_final)
 		return false;
 	const char *heir = incident->merged_into;
-	if (heir == NULL && !live_incident_is_withdrawn(incident))
-		return event_summaries_put(events, incident->id,
-					   event_summaries_of_incident(t, incident));
+	if (heir == NULL && !live_incident_is_withdrawn(incident)) {
+		const bool has_changed = event_summaries_put(
+			events, incident->id, event_summaries_of_incident(t, incident));
+		if (old == NULL && incident->phase == LIVE_OVER)
+			event_summaries_take_earlier(t, incident);
+		return has_changed;
+	}
 	if (old == NULL)
 		return false;
 	event_summaries_move(events, old->number,
-			     heir == NULL ? 0 : event_summaries_number(events, heir));
+			     heir == NULL ? 0 : event_summaries_number(events, heir), INT64_MAX);
 	ring_remove(&events->summaries, index);
 	return true;
 }
@@ -261,7 +281,7 @@ static bool event_summaries_is_about(const struct event *event, const struct ent
 		event_concerns(event, entity->node));
 }
 
-enum event_fit { FIT_NONE, FIT_BY_TIME, FIT_BY_SUBJECT };
+enum event_fit { FIT_NONE, FIT_BY_TIME, FIT_BY_SUBJECT, FIT_BY_FENCING };
 
 /* A fault can stay for days, so time alone ties an event only to an outage or a turn. */
 static enum event_fit event_summaries_fit(const struct event *event,
@@ -272,6 +292,9 @@ static enum event_fit event_summaries_fit(const struct event *event,
 	    (incident->phase == LIVE_OVER && at_ms > incident->ended_ms + SLACK_MS))
 		return FIT_NONE;
 	bool is_about = event_summaries_is_about(event, &incident->location.at);
+	/* Another fault on that node may be worse, but it is not why the node was fenced. */
+	if (is_about && event->kind == EVENT_FENCING && incident->location.depth == DEPTH_NODE)
+		return FIT_BY_FENCING;
 	for (size_t i = 0; i < incident->touched.count && !is_about; i++)
 		is_about = event_summaries_is_about(event, &incident->touched.items[i]);
 	for (size_t i = 0; i < incident->cost_count && !is_about; i++)
