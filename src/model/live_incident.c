@@ -80,10 +80,11 @@ void live_incidents_clock_set(struct live_incidents *all, int64_t by_ms)
 			&it->began_ms,  &it->seen_ms,        &it->ended_ms,
 			&it->active_ms, &it->cause_gone_ms,  &it->better_ms,
 			&it->empty_ms,  &it->cause.since_ms, &it->main_cause.since_ms,
-			&it->rose_ms,   &it->outage_ms,      &it->served_ms
+			&it->rose_ms,   &it->outage_ms,      &it->served_ms,
+			&it->unseen_ms
 		};
 		for (size_t k = 0; k < ARRAY_SIZE(times); k++) {
-			if (*times[k] >= 0)
+			if (*times[k] > 0)
 				*times[k] += by_ms;
 		}
 		for (size_t k = 0; k < it->cost_count; k++)

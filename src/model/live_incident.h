@@ -233,6 +233,7 @@ struct live_incident {
 		outage_count; /* how often it has turned to failing, each within a minute of the last */
 	int64_t outage_ms; /* when it last did */
 	int64_t served_ms; /* when that was over */
+	int64_t unseen_ms; /* when its outage was last out of sight, which its costs leave out; or 0 */
 
 	/* The rest is the tracker's memory. */
 	struct names members; /* "CODE:SUBJECT" of each root */

@@ -161,6 +161,10 @@ void adopt_after_restart(struct live_incidents *all, int64_t written_ms, int64_t
 			 int64_t now_ms)
 {
 	all->updated_ms = now_ms - MAX(stopped_ms - written_ms, 0);
-	for (size_t i = 0; i < all->open_count; i++)
-		all->items[i].empty_ms = all->items[i].better_ms = stopped_ms;
+	for (size_t i = 0; i < all->open_count; i++) {
+		struct live_incident *it = &all->items[i];
+		it->empty_ms = it->better_ms = stopped_ms;
+		if (live_incident_count_hit(it) > 0)
+			it->unseen_ms = stopped_ms;
+	}
 }

@@ -57,6 +57,7 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 			cost->down_to_ms = part->down_to_ms;
 		}
 	}
+	into->unseen_ms = MAX(into->unseen_ms, from->unseen_ms);
 	map_done(&index);
 }
 
@@ -140,11 +141,14 @@ static void costs_add_missed(struct incident_update *update, struct incident_dra
 	map_done(&index);
 }
 
-/* Whether requests that fail now can be due to an incident that has no failing service. */
+/* Whether requests that fail now can be due to an incident that has no failing service. Once it is
+ * over, only those can that were open when its outage ended. */
 static bool costs_is_recent(const struct incident_update *update,
 			    const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
+	if (it->phase == LIVE_OVER && it->served_ms >= 0)
+		return incident_is_within(update, it->served_ms, INCIDENT_SPREAD_MS);
 	return draft->is_new || it->phase == LIVE_FAILING || it->phase == LIVE_RECOVERING ||
 	       incident_is_within(update, MAX(it->active_ms, it->ended_ms), INCIDENT_SPREAD_MS);
 }

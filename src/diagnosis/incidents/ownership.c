@@ -70,12 +70,13 @@ static bool ownership_is_timely(const struct incident_update *update,
 	return incident_is_within(update, draft->it.active_ms, INCIDENT_SPREAD_MS);
 }
 
-/* Counters that are read again have the failures of all the time out of sight. They can return
- * before Pacemaker's status does. */
+/* Counters that are read again have the failures of all the time out of sight. They return one
+ * by one, and can do so before Pacemaker's status. */
 static bool ownership_is_back_in_sight(const struct incident_update *update,
 				       const struct live_incident *it)
 {
-	return it->health == HEALTH_UNKNOWN && it->location.depth >= DEPTH_FRONT &&
+	return incident_is_within(update, it->unseen_ms, INCIDENT_CONFIRM_MS) &&
+	       it->location.depth >= DEPTH_FRONT &&
 	       (!live_incident_floor(update->after, it).is_unseen ||
 		levels_is_blind(update->problems->path->cluster->snapshot, SECTION_PACEMAKER));
 }
@@ -117,12 +118,26 @@ static struct fault_location ownership_locate(const struct incident_update *upda
 	return fault_location_of(update->problems, effect);
 }
 
+static size_t ownership_line(const struct incident_update *update, const struct incident_root *root)
+{
+	return MIN(problem_group_leader(update->problems, root->index), root->index);
+}
+
+/* A node that has returned does not explain a daemon that fails on other nodes as well. */
+static bool ownership_is_wider(const struct incident_update *update, const struct live_incident *it,
+			       const struct incident_root *root)
+{
+	return it->location.depth == DEPTH_NODE && it->phase == LIVE_RECOVERING &&
+	       root->location.depth == DEPTH_DAEMON &&
+	       problem_statement(update->problems, ownership_line(update, root))->also_on.count > 0;
+}
+
 static bool ownership_claims(const struct incident_update *update,
 			     const struct incident_draft *draft, const struct incident_root *root)
 {
 	const struct live_incident *it = &draft->it;
 	if (it->merged_into != NULL || ownership_is_foreign(it, root->problem) ||
-	    ownership_outlasts(update, draft, root))
+	    ownership_outlasts(update, draft, root) || ownership_is_wider(update, it, root))
 		return false;
 	if (root->location.depth == DEPTH_CLIENTS && ownership_is_back_in_sight(update, it))
 		return true;
@@ -222,11 +237,6 @@ static bool ownership_is_echo(const struct incident_update *update,
 			return true;
 	}
 	return false;
-}
-
-static size_t ownership_line(const struct incident_update *update, const struct incident_root *root)
-{
-	return MIN(problem_group_leader(update->problems, root->index), root->index);
 }
 
 /* The incident of each line of similar risks, by problem. A risk that a fault has masked at one
@@ -431,8 +441,11 @@ void ownership_assign(struct incident_update *update)
 		sizeof(*update->drafts));
 	update->owners = arena_array(update->scratch, update->problems->count,
 				     sizeof(struct incident_draft *));
-	for (size_t i = 0; i < update->count; i++)
+	for (size_t i = 0; i < update->count; i++) {
 		update->drafts[i] = (struct incident_draft){ .it = update->before->items[i] };
+		if (update->drafts[i].it.health == HEALTH_UNKNOWN)
+			update->drafts[i].it.unseen_ms = update->now_ms;
+	}
 	ownership_assign_roots(update, roots, root_count);
 	for (size_t i = 0; i < update->count; i++) {
 		for (size_t k = 0; k < MIN(update->count, CLAIMANTS_MAX); k++) {

@@ -65,6 +65,7 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	it->cost_count = it->fencing_count = it->outage_count = it->relapses = 0;
 	it->actor = it->command = NULL;
 	it->outage_ms = it->served_ms = -1;
+	it->unseen_ms = 0;
 }
 
 void recurrence_note_missed(struct incident_update *update, struct incident_draft *draft)

@@ -330,6 +330,7 @@ static const struct schema_line incident_lines[] = {
 	DETAIL("outages", COUNT(it.outage_count)),
 	DETAIL("outage", TIME(it.outage_ms)),
 	DETAIL("served", TIME(it.served_ms)),
+	DETAIL("unseen", RANGE(it.unseen_ms, 0, CLOCK_END_MS, 0)),
 	DETAIL("active", TIME(it.active_ms)),
 	DETAIL("rose", TIME(it.rose_ms)),
 	DETAIL("cause-gone", TIME(it.cause_gone_ms)),

@@ -328,16 +328,19 @@ struct cost_figures {
 	size_t count; /* of services that were seen to fail */
 	const char *service; /* the last of them */
 	bool was_down; /* all of them, for most of their time */
+	bool has_gap; /* a part of the outage was out of sight */
 	int64_t ms; /* for which they were down, or else failing */
 	int64_t downtime_ms;
 	int64_t failed_requests; /* in all */
 };
 
-static struct cost_figures headline_find_figures(const struct service_cost *cost)
+static struct cost_figures headline_find_figures(const struct live_incident *incident,
+						 const struct service_cost *cost)
 {
 	const bool was_down = live_incident_was_mostly_down(cost);
 	const int64_t downtime_ms = live_incident_downtime_ms(cost);
 	return (struct cost_figures){ .was_down = was_down,
+				      .has_gap = incident->unseen_ms > 0,
 				      .ms = was_down ? downtime_ms : cost->failing_ms,
 				      .downtime_ms = downtime_ms };
 }
@@ -347,13 +350,14 @@ static struct cost_figures headline_sum_costs(const struct live_incident *incide
 	struct cost_figures sum = { .was_down = true };
 	for (size_t i = 0; i < incident->cost_count; i++) {
 		const struct service_cost *cost = &incident->costs[i];
-		const struct cost_figures own = headline_find_figures(cost);
+		const struct cost_figures own = headline_find_figures(incident, cost);
 		sum.failed_requests += cost->failed_requests;
 		if (cost->is_alias || !live_incident_was_hit(cost))
 			continue;
 		sum.count++;
 		sum.service = cost->service;
 		sum.was_down &= own.was_down;
+		sum.has_gap |= own.has_gap;
 		sum.ms = MAX(sum.ms, own.ms);
 		sum.downtime_ms = MAX(sum.downtime_ms, own.downtime_ms);
 	}
@@ -368,8 +372,12 @@ static void headline_add_duration(struct bytes *out, const char *text, int64_t m
 /* " for 8s (3s of downtime)": a report has the second figure, so it is given if it differs. */
 static void headline_add_times(struct bytes *out, const struct cost_figures *figures)
 {
+	static const char *const bounds[2][2] = {
+		{ " for ", " for up to " },
+		{ " for at least ", ", the longest for at least " },
+	};
 	const int64_t downtime_s = (figures->downtime_ms + 500) / 1000;
-	headline_add_duration(out, figures->count > 1 ? " for up to " : " for ", figures->ms);
+	headline_add_duration(out, bounds[figures->has_gap][figures->count > 1], figures->ms);
 	if (downtime_s > 0 && downtime_s < (figures->ms + 500) / 1000)
 		bytes_printf(out, " (%s of downtime)", CLOCK_DURATION(downtime_s * 1000));
 }
@@ -502,7 +510,7 @@ const char *headline_service_cost(const struct live_incident *incident,
 				  const struct service_cost *cost, struct arena *arena)
 {
 	struct bytes text = { 0 };
-	const struct cost_figures figures = headline_find_figures(cost);
+	const struct cost_figures figures = headline_find_figures(incident, cost);
 	const bool is_timed = live_incident_was_hit(cost) || cost->is_failing;
 	const bool was_degraded = !is_timed || cost->spared_ms > 0;
 	bytes_append_string(&text, figures.was_down ? "down"

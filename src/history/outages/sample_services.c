@@ -428,6 +428,12 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
+	/* Only an outdated status has it as down, so the recorder has stopped counting. */
+	if (s->is_blind && recorded->state == HOP_DOWN && recorded->severity == SEVERITY_UNKNOWN) {
+		s->service->state = AVAILABILITY_UNKNOWN;
+		s->service->cause = "no source responded";
+		return;
+	}
 	const bool is_proven = sample_cause_read(s->diagnosis, recorded, s->arena, s->service);
 	sample_services_describe(s, service, recorded->state);
 	if (!is_proven || s->service->state != AVAILABILITY_UP)
