@@ -53,7 +53,7 @@ static int64_t accounts_parse_duration(const char *text)
 static const char *accounts_next_figure(const char *text, int64_t *ms)
 {
 	static const char *const states[] = { "degraded for ", "down for ", "failing for ",
-					      "failing requests for " };
+					      "failing requests for ", "the longest for " };
 	for (; *text != '\0'; text++) {
 		/* "2 servers on node1 down for 9s" */
 		if (text_has_prefix(text, "server"))
@@ -96,12 +96,12 @@ static void accounts_read_text(struct account *account, const char *text)
 	snprintf(account->text, sizeof(account->text), "%s", text);
 	account->stated_ms = accounts_find_longest(text);
 	account->is_at_most = strstr(text, "at most") != NULL;
-	account->is_at_least = strstr(text, "at least") != NULL;
 	const char *count = strstr(text, " request failed");
 	count = text_or(count, strstr(text, " requests failed"));
 	while (count != NULL && count > text && count[-1] != ' ')
 		count--;
 	account->requests = count == NULL ? 0 : strtol(count, NULL, 10);
+	account->is_at_least = strstr(text, "; at least ") != NULL;
 }
 
 /* NULL if there is none, or the id is empty. */
@@ -383,6 +383,10 @@ static void accounts_read_service(struct accounts *all, const json_t *row)
 		.unknown_ms = accounts_number(row, "unknown_ms"),
 		.requests = accounts_number(row, "requests_failed") +
 			    accounts_number(row, "requests_unreached"),
+		.least_requests = accounts_number(row, "requests_failed") +
+				  accounts_number(row, "requests_unreached_min"),
+		.most_requests = accounts_number(row, "requests_failed") +
+				 accounts_number(row, "requests_unreached_max"),
 	};
 	json_array_foreach(json_object_get(row, "interruptions"), i, outage)
 	{

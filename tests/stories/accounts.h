@@ -55,6 +55,7 @@ struct account {
 /* A service's row in the report, and its tile on the new holter's page. */
 struct account_totals {
 	int64_t up_ms, unknown_ms, requests;
+	int64_t least_requests, most_requests; /* the bounds that the report states */
 	int64_t tile_ms; /* the longest outage */
 };
 

@@ -143,7 +143,9 @@ static void crosscheck_add(struct crosscheck_sum *sum, const struct account *acc
 	sum->stated_ms += account->stated_ms;
 	sum->requests += account->requests;
 	sum->is_at_most |= account->is_at_most;
-	sum->is_at_least |= account->is_at_least;
+	/* An outage that is told without a count leaves the sum of the others incomplete. */
+	sum->is_at_least |=
+		account->is_at_least || (account->requests == 0 && account->stated_ms > 0);
 	sum->opens_another |= account->opens_another;
 	sum->says_fenced |= strstr(account->text, " fenced") != NULL;
 	sum->names_operator |= strstr(account->text, OPERATOR_LOGIN " ") != NULL;
@@ -428,11 +430,13 @@ static void crosscheck_totals(struct crosscheck *check, int service)
 	crosscheck_expect(check, CROSS_unknown,
 			  totals->unknown_ms <= (unseen_s + slack_s) * INT64_C(1000),
 			  "report %" PRId64 "ms, blind %ds", totals->unknown_ms, check->blind_s);
-	crosscheck_expect(check, CROSS_miscounted,
-			  check->blind_s > 0 ||
-				  (double)llabs(totals->requests - failed) <=
-					  crosscheck_slack_requests(check, service) * chapters,
-			  "report %" PRId64 ", clients %d", totals->requests, failed);
+	crosscheck_expect(
+		check, CROSS_miscounted,
+		check->blind_s > 0 ||
+			(totals->least_requests <= failed && failed <= totals->most_requests) ||
+			(double)llabs(totals->requests - failed) <=
+				crosscheck_slack_requests(check, service) * chapters,
+		"report %" PRId64 ", clients %d", totals->requests, failed);
 }
 
 bool crosscheck_run(const struct trace *trace)
