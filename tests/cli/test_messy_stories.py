@@ -3,6 +3,8 @@
 # Copyright The holter authors
 """A sample of the messy stories (tests/stories/README.md)."""
 
+import re
+
 from cli_case import Case, main
 from test_stories import play
 
@@ -15,14 +17,21 @@ TRUTH = "shortened|lengthened|miscounted|split|hidden|fencing|stop|action|invent
 ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the time out of sight": 1015,
              "checks lag behind a repair, beside a lost node": 1010, "a node is lost again": 3036,
              "a resource restarts on a node that has recovered": 1078,
-             "a later outage does not reach back to an unseen fencing": 500141}
+             "a later outage does not reach back to an unseen fencing": 500141,
+             "retries from a time without access show a moment after the failures": 900080,
+             "a node is lost minutes after an unseen fencing": 820426,
+             "a share of failures follows an outage of the VIP": 810171,
+             "a share of failures follows an outage between two polls": 810118}
 
 # The checks of the outputs against each other.
 FIGURES = "duration|start|requests|identity|shown|crash"
 
 ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 63, "an alert passes to another incident": 71,
               "an incident without costs precedes an outage": 8, "an outage begins with a symptom that is merged": 142,
-              "a lost node takes over the last problem of an alert": 700126}
+              "a lost node takes over the last problem of an alert": 700126,
+              "a service fails everywhere while a node is recovering": 810039,
+              "requests fail just after another incident has ended": 810191,
+              "access returns before a poll has timed out": 810112}
 
 
 class MessyStories(Case):
@@ -70,6 +79,19 @@ class MessyStories(Case):
         for seed in ("1016", "1056"):
             with self.subTest(seed):
                 self.assertNotIn("HAProxy was not responding", self.check("--messy", seed))
+
+    def test_downtime_is_a_lower_bound_only_if_a_part_was_out_of_sight(self):
+        shown = self.check("--messy", "810112")
+        for output in ("card", "hook", "new Events", "report"):
+            with self.subTest(output):
+                self.assertRegex(shown, rf"\ds {output}: .* api was down for at least 23s")
+                self.assertRegex(shown, rf"\ds {output}: .* web was down for 47s")
+
+    def test_a_running_console_lists_each_fencing_under_its_own_incident(self):
+        for seed in ("700031", "900080"):
+            with self.subTest(seed):
+                rows = re.findall(r"\ds Events: (.*)", self.check("--messy", seed))
+                self.assertEqual([(" fenced" in row, "[1 fencing]" in row) for row in rows if "fenc" in row], [(True, True)] * 2)
 
     def test_two_faults_stay_two_if_one_cleanup_ends_both(self):
         self.assertRegex(self.check("--messy", "700061"), r"\ds card: api-clone")
