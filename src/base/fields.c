@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* Returns the number of bytes at the start of a text that need no encoding. A blank at the end needs it, since editors
@@ -87,8 +88,7 @@ bool fields_read(struct fields *fields, const char *line, size_t len)
 	fields_done(fields);
 	if (memchr(line, '\0', len) != NULL)
 		return false;
-	while (len > 0 && line[len - 1] == ' ')
-		len--;
+	len = slice_trim_right((struct slice){ line, len }, " ").len;
 	fields->line = xcalloc(len + 1, 1);
 	memcpy(fields->line, line, len);
 	for (char *rest = fields->line; rest != NULL;) {

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/slice.h"
 
 #define SPACE       " \t\r\n"
 #define PUNCTUATION "{}[]:,"
@@ -64,8 +65,7 @@ const char *json_member(const char *text, size_t len, const char *name, struct a
 		if (token.kind != TOKEN_SCALAR || depth != 1)
 			continue;
 		if (!is_value)
-			is_wanted = token.len == strlen(name) &&
-				    memcmp(token.text, name, token.len) == 0;
+			is_wanted = slice_is((struct slice){ token.text, token.len }, name);
 		else if (is_wanted)
 			value = arena_strndup(arena, token.text, token.len);
 	}

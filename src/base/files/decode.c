@@ -260,7 +260,7 @@ static const char *decode_replacement(const char *s, size_t len)
 		{ "\xef\xbb\xbf", "" }, /* byte-order mark, from an appended file */
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		if (strlen(table[i].character) == len && memcmp(s, table[i].character, len) == 0)
+		if (slice_is((struct slice){ s, len }, table[i].character))
 			return table[i].becomes;
 	}
 	return NULL;
@@ -503,7 +503,7 @@ static bool decode_recode(struct decode *decode, const char *data, size_t len, b
  * byte of UTF-16 is zero. */
 static enum encoding decode_detect_encoding(const char *s, size_t len, size_t *mark)
 {
-	*mark = len >= 3 && memcmp(s, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	*mark = slice_begins((struct slice){ s, len }, "\xef\xbb\xbf") ? 3 : 0;
 	if (*mark > 0 || len < 2)
 		return ENCODING_UTF8;
 	*mark = 2;

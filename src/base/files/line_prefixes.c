@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* Maximum length of what is in front of the text of a line. */
@@ -30,9 +31,7 @@ static size_t line_prefixes_number_len(const char *line, size_t len, int64_t num
 {
 	int64_t value;
 	size_t begin = line_prefixes_count_blanks(line, len);
-	size_t end = begin;
-	while (end < len && isdigit((unsigned char)line[end]))
-		end++;
+	size_t end = begin + slice_digits((struct slice){ line + begin, len - begin });
 	if (!num_i64_bytes(line + begin, end - begin, number, number, &value))
 		return 0;
 	if (end < len && (line[end] == ':' || line[end] == ' ' || line[end] == '\t'))
@@ -53,7 +52,7 @@ static size_t line_prefixes_word_len(const char *line, size_t len)
 		return name + 2;
 	if (n < len && line[n] == '|')
 		return n + 1 + (n + 1 < len && line[n + 1] == ' ');
-	return len >= strlen(frame) && memcmp(line, frame, strlen(frame)) == 0 ? strlen(frame) : 0;
+	return slice_begins((struct slice){ line, len }, frame) ? strlen(frame) : 0;
 }
 
 /* Length of what is in front of this line, which may have its end. */
@@ -61,8 +60,7 @@ static size_t line_prefixes_len(const struct decode_prefixes *prefixes, const ch
 				size_t len)
 {
 	const struct bytes *word = &prefixes->word;
-	while (len > 0 && (line[len - 1] == '\n' || line[len - 1] == '\r'))
-		len--;
+	len = slice_trim_right((struct slice){ line, len }, "\r\n").len;
 	if (word->len == 0)
 		return line_prefixes_number_len(line, len, prefixes->number + 1);
 	/* An empty line has no blank behind the name. */

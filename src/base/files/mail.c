@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* A longer line is passed on in pieces. */
@@ -98,7 +99,7 @@ static bool mail_is_boundary(const char *line, size_t len)
 	while (dashes < len && line[dashes] == '-')
 		dashes++;
 	return dashes >= 2 && dashes < len && memchr(line, ' ', len) == NULL &&
-	       (len != 5 || memcmp(line, "--=20", len) != 0);
+	       !slice_is((struct slice){ line, len }, "--=20");
 }
 
 /* Whether a line begins a mail of a mailbox. */

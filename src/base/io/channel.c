@@ -145,7 +145,7 @@ static struct channel *channel_for(struct io *io, const struct request *request)
 			return channel;
 	}
 	struct channel *channel = xcalloc(1, sizeof(*channel));
-	channel->host = request->host == NULL ? NULL : xstrdup(request->host);
+	channel->host = xstrdup(request->host);
 	channel->request = (struct request){ .kind = REQUEST_STREAM,
 					     .argv = request->channel,
 					     .reader = reader,

@@ -63,7 +63,7 @@ void host_access_inherit(void)
 		char *value = strsep(&rest, "\n");
 		const char *host = strsep(&value, " ");
 		const char *fact = strsep(&value, " ");
-		struct host_access *access = host_access_of(host[0] == '\0' ? NULL : host);
+		struct host_access *access = host_access_of(text_if_empty(host, NULL));
 		if (same_text(fact, "control"))
 			host_access_set_control(access, value);
 		else if (same_text(fact, "denied"))
@@ -103,7 +103,7 @@ struct host_access *host_access_of(const char *host)
 		access = access->next;
 	if (access == NULL) {
 		access = xcalloc(1, sizeof(*access));
-		access->host = host == NULL ? NULL : xstrdup(host);
+		access->host = xstrdup(host);
 		access->next = hosts;
 		hosts = access;
 	}
@@ -270,7 +270,7 @@ void host_access_note_new_key(struct host_access *access)
 void host_access_set_control(struct host_access *access, const char *control)
 {
 	free(access->ssh.control);
-	access->ssh.control = control == NULL ? NULL : xstrdup(control);
+	access->ssh.control = xstrdup(control);
 	host_access_export();
 }
 

@@ -112,7 +112,7 @@ struct password *password_receive(int fd)
 void password_set_realm(struct password *password, const char *realm)
 {
 	free(password->realm);
-	password->realm = realm == NULL ? NULL : xstrdup(realm);
+	password->realm = xstrdup(realm);
 }
 
 struct password *password_find(const char *realm)
