@@ -15,6 +15,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 #define VERSION "1/"
@@ -233,8 +234,7 @@ enum note_outcome action_note_parse_audit(const char *value)
 	const size_t len = strcspn(value, ":;");
 	enum note_outcome outcome = 0;
 	while (outcome < NOTE_OUTCOME_COUNT &&
-	       (strlen(outcomes[outcome].audit_word) != len ||
-		strncmp(value, outcomes[outcome].audit_word, len) != 0))
+	       !slice_is((struct slice){ value, len }, outcomes[outcome].audit_word))
 		outcome++;
 	return outcome;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/names.h"
 
@@ -252,9 +253,7 @@ const struct profile *profile_of_unit(const char *unit)
 	if (unit == NULL)
 		return NULL;
 	snprintf(name, sizeof(name), "%.*s", (int)strcspn(unit, "@."), unit);
-	size_t len = strlen(name);
-	while (len > 0 && strchr("-0123456789", name[len - 1]) != NULL)
-		len--;
+	const size_t len = slice_trim_right(slice_of(name), "-0123456789").len;
 	snprintf(unversioned, sizeof(unversioned), "%.*s", (int)len, name);
 	PROFILE_FOREACH (p) {
 		if (text_is_choice(p->units, name) || text_is_choice(p->units, unversioned))

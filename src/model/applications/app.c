@@ -203,7 +203,7 @@ bool app_is_promoted_soon(struct app *a, const struct app_node *n, int64_t ms)
 struct app_node *app_leader(const struct app *a)
 {
 	for (size_t i = 0; i < a->count; i++) {
-		if (!a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED)
+		if (app_is_leader(&a->nodes[i]))
 			return &a->nodes[i];
 	}
 	return NULL;
@@ -211,7 +211,7 @@ struct app_node *app_leader(const struct app *a)
 
 bool app_has_other_leader(const struct app *a, const struct app_node *n)
 {
-	size_t own = !n->offline && n->role == PCMK_ROLE_PROMOTED;
+	size_t own = app_is_leader(n);
 	return app_count_leaders(a) > own;
 }
 
@@ -219,7 +219,7 @@ size_t app_count_leaders(const struct app *a)
 {
 	size_t count = 0;
 	for (size_t i = 0; i < a->count; i++)
-		count += !a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED;
+		count += app_is_leader(&a->nodes[i]);
 	return count;
 }
 

@@ -51,6 +51,17 @@ struct app_node {
 	const char *by_hand; /* see struct application */
 };
 
+/* On a node that is online. */
+static inline bool app_is_running(const struct app_node *n)
+{
+	return !n->offline && n->role > PCMK_ROLE_STOPPED;
+}
+
+static inline bool app_is_leader(const struct app_node *n)
+{
+	return !n->offline && n->role == PCMK_ROLE_PROMOTED;
+}
+
 struct app {
 	const struct application_kind *kind;
 	/* for one that the configuration describes, else NULL */

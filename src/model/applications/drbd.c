@@ -68,7 +68,7 @@ static enum missed drbd_find_missed(const struct drbd *d, const struct app_node 
 	enum missed missed = MISSES_PRIMARY;
 	for (size_t i = 0; i < d->a->count; i++) {
 		const struct app_node *other = &d->a->nodes[i];
-		bool runs = !other->offline && other->role > PCMK_ROLE_STOPPED;
+		bool runs = app_is_running(other);
 		int64_t score = 0;
 		if (other == n || other->role == PCMK_ROLE_PROMOTED ||
 		    (!runs && other->out.role == APPLICATION_NONE))
@@ -251,7 +251,7 @@ static bool drbd_is_fence_left_over(const struct app *a)
 		const struct app_node *n = &a->nodes[i];
 		if (n->out.role == APPLICATION_NONE && n->role <= PCMK_ROLE_STOPPED)
 			continue;
-		if (n->offline || n->role <= PCMK_ROLE_STOPPED)
+		if (!app_is_running(n))
 			return false;
 		enum drbd_replica_state state = drbd_replica_find(a, n).state;
 		/* A primary has no state unless something is wrong with it. */

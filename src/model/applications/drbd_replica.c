@@ -26,11 +26,6 @@ struct report {
 	int64_t read_ms;
 };
 
-static bool drbd_replica_is_running(const struct app_node *n)
-{
-	return !n->offline && n->role > PCMK_ROLE_STOPPED;
-}
-
 /* False: the source has no current report on the resource. */
 static bool drbd_replica_read_report(const struct app *a, const struct snapshot_source *source,
 				     struct report *out)
@@ -45,7 +40,7 @@ static bool drbd_replica_read_report(const struct app *a, const struct snapshot_
 	for (size_t i = 0; out->resource != NULL && tools->node != NULL && i < a->count; i++) {
 		out->from = &a->nodes[i];
 		if (host_is_same(tools->node, out->from->node->name))
-			return drbd_replica_is_running(out->from);
+			return app_is_running(out->from);
 	}
 	return false;
 }
@@ -186,7 +181,7 @@ struct drbd_replica drbd_replica_find(const struct app *a, const struct app_node
 		replica.suspended = report.resource->suspended;
 		for (size_t k = 0; k < a->count; k++) {
 			const struct app_node *other = &a->nodes[k];
-			if (other != n && drbd_replica_is_running(other))
+			if (other != n && app_is_running(other))
 				drbd_replica_add(a, &report, n, other, &replica);
 		}
 	}

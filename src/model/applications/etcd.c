@@ -40,7 +40,7 @@ static void etcd_find_split(struct app *a)
 	size_t forced = 0;
 	for (size_t i = 0; i < a->count; i++) {
 		const struct app_node *n = &a->nodes[i];
-		if (n->offline || n->role <= PCMK_ROLE_STOPPED)
+		if (!app_is_running(n))
 			continue;
 		const char *id = app_attribute(n, "cluster_id");
 		forced += app_attribute(n, "force_new_cluster") != NULL;

@@ -62,11 +62,16 @@ static const char *hana_site_property(const struct hana *h, const char *what, co
 	return site == NULL ? NULL : app_property(h->a, "hana_%s_site_%s_%s", h->sid, what, site);
 }
 
+static bool hana_is_secondary_site(const struct hana *h, const char *site)
+{
+	return site != NULL && !same_text(site, h->leading_site);
+}
+
 /* The sync state of a site from HANA's hook. Before multi-target there was only one, for the secondary. */
 static const char *hana_hook_state(const struct hana *h, const char *site)
 {
 	const char *word = hana_site_property(h, "srHook", site);
-	if (word == NULL && site != NULL && !same_text(site, h->leading_site))
+	if (word == NULL && hana_is_secondary_site(h, site))
 		word = app_property(h->a, "hana_%s_glob_srHook", h->sid);
 	return word;
 }
@@ -78,7 +83,7 @@ static const char *hana_polled_state(const struct hana *h, const struct app_node
 	const char *word = hana_site_property(h, "srPoll", site);
 	if (word == NULL)
 		word = app_attribute(n, "hana_%s_sync_state", h->sid);
-	if (word == NULL && site != NULL && !same_text(site, h->leading_site))
+	if (word == NULL && hana_is_secondary_site(h, site))
 		word = app_property(h->a, "hana_%s_glob_sync_state", h->sid);
 	return word;
 }
@@ -491,7 +496,7 @@ static void hana_judge(struct app *a)
 		const char *site = app_attribute(n, "hana_%s_site", h.sid);
 		h.nodes[i].site =
 			site == NULL ? NULL : arena_strndup(a->arena, site, strcspn(site, ":"));
-		if (!a->nodes[i].offline && a->nodes[i].role == PCMK_ROLE_PROMOTED)
+		if (app_is_leader(n))
 			h.leading_site = h.nodes[i].site;
 	}
 	for (size_t i = 0; i < a->count; i++) {

@@ -15,6 +15,7 @@
 #include "base/host.h"
 #include "base/same.h"
 #include "base/schema.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/names.h"
 #include "model/network/endpoints.h"
@@ -106,7 +107,7 @@ bool inventory_read(const char *text, size_t len, struct arena *arena, struct in
 {
 	struct inventory read = { .count = 0 };
 	*out = read;
-	if (len < strlen(HEADER) || memcmp(text, HEADER, strlen(HEADER)) != 0)
+	if (!slice_begins((struct slice){ text, len }, HEADER))
 		return error_set(err, "not an inventory");
 	if (!schema_read(&inventory_schema, text, len, arena, &read, err))
 		return false;

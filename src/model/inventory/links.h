@@ -40,6 +40,12 @@ struct link_host {
 		*haproxy; /* the one that holter reads, also if it is dead; or NULL */
 };
 
+/* Whether a port without a listener is known to be closed on a host, which may be NULL. */
+static inline bool links_has_all_sockets(const struct link_host *host)
+{
+	return host != NULL && host->facts != NULL && host->facts->has_all_sockets;
+}
+
 /* A daemon on a host. Its listeners share one owner, so pointers can be compared. */
 struct link_owner {
 	const struct link_host *host;

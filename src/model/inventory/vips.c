@@ -50,8 +50,7 @@ int8_t vips_would_serve(const struct link_host *host, const char *address, int64
 	const struct link_listener *listener = links_find_listener(host, address, port);
 	if (listener != NULL && listener->item == NULL)
 		return listener->owner->state == LISTENER_SUSPENDED ? TRI_FALSE : TRI_TRUE;
-	if (links_is_missing(listener) ||
-	    (host != NULL && host->facts != NULL && host->facts->has_all_sockets))
+	if (links_is_missing(listener) || links_has_all_sockets(host))
 		return TRI_FALSE;
 	return TRI_UNKNOWN;
 }

@@ -5,6 +5,7 @@
  * for display and for job conditions; their problems are those of their backends. */
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/join/steps.h"
@@ -128,12 +129,9 @@ static bool replicated_is_application(const struct cluster_service *s)
 
 static bool replicated_is_current(const struct snapshot *snapshot, const char *instance)
 {
-	for (size_t i = 0; i < snapshot->source_count; i++) {
-		const struct snapshot_source *source = &snapshot->sources[i];
-		if (same_text(source->instance, instance))
-			return !visibility_is_lost(source);
-	}
-	return true;
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, instance, instance);
+	return source == NULL || !visibility_is_lost(source);
 }
 
 /* Each backend is taken from the first HAProxy that is responding. */

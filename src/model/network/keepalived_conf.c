@@ -455,7 +455,7 @@ static void keepalived_apply_defaults(const struct conf_reader *r, struct conf_o
 	struct conf_owner *group = keepalived_find_group(r, own->name);
 	if (group == NULL)
 		return;
-	v->group = group->name[0] == '\0' ? NULL : group->name;
+	v->group = text_if_empty(group->name, NULL);
 	group->has_owner = group->has_owner || v->priority == KEEPALIVED_OWNER_PRIORITY;
 }
 

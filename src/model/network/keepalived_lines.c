@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -65,8 +66,7 @@ static char *keepalived_lines_trim(char *line)
 	line += strspn(line, BLANKS);
 	for (; line[len] != '\0' && (in_quotes || strchr("#!", line[len]) == NULL); len++)
 		in_quotes = in_quotes != (line[len] == '"');
-	while (len > 0 && isspace((unsigned char)line[len - 1]))
-		len--;
+	len = slice_trim_right((struct slice){ line, len }, SLICE_WHITESPACE).len;
 	line[len] = '\0';
 	return line;
 }

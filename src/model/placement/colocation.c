@@ -189,7 +189,7 @@ static bool colocation_names(const struct cluster *cluster, const char *const *i
 /* A failed instance still runs on its node, but the scheduler does not count that node as equal. */
 static bool colocation_has_failed(const struct cluster *cluster, const char *id)
 {
-	const size_t first = id == NULL ? CLUSTER_NONE : cluster_resource_first(cluster, id);
+	const size_t first = cluster_resource_first(cluster, id);
 	if (first == CLUSTER_NONE)
 		return false;
 	const size_t whole = pacemaker_top(cluster->pacemaker, first);

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/cluster.h"
 #include "model/pacemaker.h"
@@ -128,7 +129,7 @@ static bool dependency_find_cycle(const struct cluster *cluster, size_t leaf, bo
 		    dependency_prefers_other_node(cluster, steps[steps[i].from].leaf,
 						  steps[i].guest))
 			s.found = false;
-		circle->guest = steps[i].guest == NULL ? circle->guest : steps[i].guest;
+		circle->guest = text_or(steps[i].guest, circle->guest);
 		circle->on_guest = steps[i].guest != NULL && steps[i].from == 0;
 		if (steps[i].from > 0 && circle->count < PLACEMENT_CIRCLE_MOST)
 			circle->others[circle->count++] = steps[steps[i].from].leaf;

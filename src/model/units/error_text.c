@@ -12,6 +12,7 @@
 #include <strings.h>
 
 #include "base/attr.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* From strerror(3), MariaDB, MySQL, PostgreSQL, Redis, Apache, nginx and HAProxy. The first match
@@ -81,7 +82,7 @@ static bool error_text_is_exception(const char *line)
 	if (dot != NULL && isupper((unsigned char)dot[1]) && islower((unsigned char)line[0]))
 		return true;
 	return (len > 5 && memcmp(line + len - 5, "Error", 5) == 0) ||
-	       (len >= 9 && memcmp(line + len - 9, "Exception", 9) == 0);
+	       slice_ends((struct slice){ line, len }, "Exception");
 }
 
 /* oslo.log begins each line of a traceback with the time, the level and the logger. */
@@ -349,9 +350,8 @@ static const char *error_text_skip_level(const char *words)
 static const char *error_text_skip_names(const char *words)
 {
 	for (const char *colon; (colon = strstr(words, ": ")) != NULL; words = colon + 2) {
-		size_t len = (size_t)(colon - words);
-		bool named = (len >= 5 && memcmp(colon - 5, "Error", 5) == 0) ||
-			     (len >= 9 && memcmp(colon - 9, "Exception", 9) == 0) ||
+		const struct slice name = slice_between(words, colon);
+		bool named = slice_ends(name, "Error") || slice_ends(name, "Exception") ||
 			     text_has_prefix(words, "Unhandled error: ");
 		if (!named || strchr(colon + 2, ' ') == NULL)
 			break;

@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/logged_request.h"
 
@@ -157,8 +158,7 @@ const char *log_privacy_mask(const char *text, struct arena *arena)
 	/* Redis echoes the line that it rejects, which can be a password behind a mistyped name. */
 	if (text_has_prefix(text, REDIS_ECHO))
 		len = strlen(REDIS_ECHO) + strcspn(text + strlen(REDIS_ECHO), " ");
-	while (len > 0 && text[len - 1] == ' ')
-		len--;
+	len = slice_trim_right((struct slice){ text, len }, " ").len;
 	secret_mask(&masked, text, len, NULL);
 	log_privacy_append_words(text_or(masked.data, ""), &kept);
 	bytes_done(&masked);

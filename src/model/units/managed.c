@@ -89,9 +89,7 @@ static bool managed_agent_starts(const struct cluster_resource *r, const char *t
 	if (!profile_agents_has(type, AGENT_COMPOSE) || path == NULL)
 		return false;
 	/* The project is named after its directory. */
-	size_t end = strlen(path);
-	while (end > 0 && path[end - 1] == '/')
-		end--;
+	const size_t end = slice_trim_right(slice_of(path), "/").len;
 	size_t start = end;
 	while (start > 0 && path[start - 1] != '/')
 		start--;

@@ -177,8 +177,7 @@ const char *service_owner_name(const struct node_service *service)
 
 bool service_is_pacemaker_unit(const char *unit)
 {
-	return unit != NULL &&
-	       text_is_choice("pacemaker.service|pacemaker_remote.service|pacemaker-remote.service",
+	return text_is_choice("pacemaker.service|pacemaker_remote.service|pacemaker-remote.service",
 			      unit);
 }
 
