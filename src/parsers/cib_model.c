@@ -721,8 +721,8 @@ static void cib_model_add_failed_probes(struct build *b, const char *node,
 {
 	for (size_t i = 0; i < entry->count; i++) {
 		const struct status_operation *o = &entry->operations[i];
-		if (!o->is_monitor || o->interval_ms != 0 || o->rc < RC_INVALID ||
-		    o->rc > RC_NOT_CONFIGURED || text_is_empty(o->reason))
+		if (!record_is_probe(o) || o->rc < RC_INVALID || o->rc > RC_NOT_CONFIGURED ||
+		    text_is_empty(o->reason))
 			continue;
 		const char *resource = arena_strndup(b->arena, entry->id, name_base_len(entry->id));
 		size_t before = map_get(&b->model->refused, resource);

@@ -69,7 +69,7 @@ static bool corosync_conf_open_section(struct conf_reader *reader, struct slice 
 {
 	size_t len = strlen(reader->section);
 	/* corosync takes "totem: {", too. */
-	name.len -= name.len > 0 && name.s[name.len - 1] == ':';
+	name.len -= slice_ends(name, ":");
 	if (name.len == 0)
 		corosync_conf_note_flaw(reader, "has no section name before its brace");
 	reader->first_setting = reader->settings.count;
@@ -219,7 +219,7 @@ size_t corosync_conf_first(const char *text, size_t len)
 		else if (opens && depth == 1 && span.len == first.len &&
 			 memcmp(span.s, first.s, span.len) == 0)
 			return (size_t)(line.s - text);
-		depth -= depth > 0 && span.len > 0 && span.s[0] == '}';
+		depth -= depth > 0 && slice_begins(span, "}");
 	}
 	return len;
 }

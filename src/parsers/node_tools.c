@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "model/stamp.h"
 
@@ -144,8 +145,7 @@ static const char *node_tools_find_value(const char *line, const char *key, stru
 		return NULL;
 	s += strlen(key);
 	size_t len = strcspn(s, ",(["); /* "(commit pending until …)", "[manual mode]" */
-	while (len > 0 && s[len - 1] == ' ')
-		len--;
+	len = slice_trim_right((struct slice){ s, len }, " ").len;
 	return arena_strndup(arena, s, len);
 }
 

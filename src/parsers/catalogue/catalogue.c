@@ -149,17 +149,14 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 {
 	struct catalogue_row *row = &r->row;
 	VEC_ADD(&r->lines, struct catalogue_line, field, r->line, value);
+	const char **const single[ROW_FIELD_COUNT] = {
+		[ROW_AGENT] = &row->agent,         [ROW_PROGRAM] = &row->program,
+		[ROW_OPERATION] = &row->operation, [ROW_CODE] = &row->code,
+		[ROW_KIND] = &row->kind,           [ROW_PARAMETER] = &row->parameter,
+		[ROW_MEANS] = &row->means,         [ROW_EXPLAINS] = &row->explains,
+		[ROW_CLUE] = &row->clue,           [ROW_REASON] = &row->reason,
+	};
 	switch (field) {
-	case ROW_AGENT: catalogue_set_once(r, field, &row->agent, value); break;
-	case ROW_PROGRAM: catalogue_set_once(r, field, &row->program, value); break;
-	case ROW_OPERATION: catalogue_set_once(r, field, &row->operation, value); break;
-	case ROW_CODE: catalogue_set_once(r, field, &row->code, value); break;
-	case ROW_KIND: catalogue_set_once(r, field, &row->kind, value); break;
-	case ROW_PARAMETER: catalogue_set_once(r, field, &row->parameter, value); break;
-	case ROW_MEANS: catalogue_set_once(r, field, &row->means, value); break;
-	case ROW_EXPLAINS: catalogue_set_once(r, field, &row->explains, value); break;
-	case ROW_CLUE: catalogue_set_once(r, field, &row->clue, value); break;
-	case ROW_REASON: catalogue_set_once(r, field, &row->reason, value); break;
 	case ROW_BEGINS:
 	case ROW_TEXT: catalogue_add_text(r, value); break;
 	case ROW_STATE: catalogue_add_state(r, value); break;
@@ -173,7 +170,7 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 			catalogue_error(r, r->line, "\"%s\" is not a duration, such as 30s or 2min",
 					value);
 		break;
-	case ROW_FIELD_COUNT: break;
+	default: catalogue_set_once(r, field, single[field], value); break;
 	}
 }
 
@@ -254,8 +251,7 @@ static void catalogue_end_row(struct reader *r)
 
 static void catalogue_read_line(struct reader *r, const char *line, size_t len)
 {
-	while (len > 0 && isspace((unsigned char)line[len - 1]))
-		len--;
+	len = slice_trim_right((struct slice){ line, len }, SLICE_WHITESPACE).len;
 	if (len == 0) {
 		catalogue_end_row(r);
 		return;
@@ -275,8 +271,7 @@ static void catalogue_read_line(struct reader *r, const char *line, size_t len)
 		return;
 	}
 	*value++ = '\0';
-	while (isspace((unsigned char)*value))
-		value++;
+	value += strspn(value, SLICE_WHITESPACE);
 	if (memchr(line, '\0', len) != NULL || !text_is_clean(name) || !text_is_clean(value))
 		catalogue_error(r, r->line, "the line has a control character or is not UTF-8");
 	else
@@ -474,8 +469,7 @@ static bool catalogue_is_inside(char before, char behind)
 /* Whether a message begins here, or goes on after a prefix: "[TOTEM ] ", "ERROR: ". */
 static bool catalogue_is_clause(const char *text, size_t at)
 {
-	while (at > 0 && text[at - 1] == ' ')
-		at--;
+	at = slice_trim_right((struct slice){ text, at }, " ").len;
 	return at == 0 || text[at - 1] == ':' || text[at - 1] == ']';
 }
 
@@ -521,6 +515,7 @@ static bool catalogue_is_named(const struct catalogue_part *part, const char *na
 /* A name is one word, although the message may have others before or after it. */
 static void catalogue_trim_part(struct catalogue_part *part, bool is_first, bool is_last)
 {
+	static const char *const one_word[] = { "node", "resource", "key", "user", NULL };
 	size_t word = 0;
 	if (catalogue_is_named(part, "parameter")) {
 		while (word < part->len &&
@@ -529,8 +524,7 @@ static void catalogue_trim_part(struct catalogue_part *part, bool is_first, bool
 		part->len = word;
 		return;
 	}
-	if (!catalogue_is_named(part, "node") && !catalogue_is_named(part, "resource") &&
-	    !catalogue_is_named(part, "key") && !catalogue_is_named(part, "user") &&
+	if (!slice_is_one_of((struct slice){ part->name, part->name_len }, one_word) &&
 	    !(is_first && catalogue_is_named(part, "unit")))
 		return;
 	const char *blank = is_first ? memrchr(part->s, ' ', part->len) : NULL;
@@ -540,8 +534,7 @@ static void catalogue_trim_part(struct catalogue_part *part, bool is_first, bool
 	}
 	if (!is_last)
 		return;
-	while (word < part->len && part->s[word] != ' ')
-		word++;
+	word = slice_before((struct slice){ part->s, part->len }, " ").len;
 	while (word > 0 && strchr(":,.!", part->s[word - 1]) != NULL)
 		word--;
 	part->len = word;
@@ -606,8 +599,8 @@ static bool catalogue_is_pacemakers(const struct catalogue_row *row)
 static bool catalogue_has_program(const struct catalogue_row *row,
 				  const struct catalogue_query *query)
 {
-	if (query->program_len == strlen(PACEMAKER) && catalogue_is_pacemakers(row) &&
-	    memcmp(query->program, PACEMAKER, query->program_len) == 0)
+	if (catalogue_is_pacemakers(row) &&
+	    slice_is((struct slice){ query->program, query->program_len }, PACEMAKER))
 		return true;
 	return catalogue_has_name(row->program, query->program, query->program_len);
 }

@@ -131,13 +131,9 @@ static bool lint_has_broken_gap(const char *text)
 
 static bool lint_is_regex(const char *text)
 {
-	static const char *const signs[] = { ".*",  ".+",    "\\d", "\\w", "\\s",
-					     "\\S", "[0-9]", "%s",  "%d" };
-	for (size_t i = 0; i < ARRAY_SIZE(signs); i++) {
-		if (strstr(text, signs[i]) != NULL)
-			return true;
-	}
-	return *text == '^' || strstr(text, " * ") != NULL;
+	static const char *const signs[] = { ".*",    ".+", "\\d", "\\w", "\\s", "\\S",
+					     "[0-9]", "%s", "%d",  " * ", NULL };
+	return *text == '^' || slice_has_one_of(slice_of(text), signs);
 }
 
 /* Whether a text was pasted together with the timestamp or the program of its log line. */

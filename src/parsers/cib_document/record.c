@@ -130,8 +130,7 @@ void record_details(const struct record_source *source, struct status_operation 
 	if (source->arena == NULL)
 		o->id = record_shared(source, SW_ID);
 	/* A probe that found nothing, as expected. Most operations of a large CIB are. */
-	if (o->is_monitor && o->interval_ms == 0 && o->rc == 7 && o->transition.expected == 7 &&
-	    o->status == 0)
+	if (record_is_probe(o) && o->rc == 7 && o->transition.expected == 7 && o->status == 0)
 		return;
 	o->id = record_copy(source, SW_ID);
 	o->key = record_copy(source, SW_OPERATION_KEY);

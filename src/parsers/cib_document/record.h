@@ -47,6 +47,11 @@ struct status_operation {
 	bool is_old; /* from a Pacemaker that does not store the expected result */
 };
 
+static inline bool record_is_probe(const struct status_operation *o)
+{
+	return o->is_monitor && o->interval_ms == 0;
+}
+
 /* <lrm_resource>: the history of a resource on a node. */
 struct status_entry {
 	const char *id; /* never NULL */

@@ -3,6 +3,7 @@
 
 /* Expands a bundle into its replicas and their parts, as Pacemaker does. */
 
+#include "base/same.h"
 #include "parsers/cib_status/steps.h"
 
 #include <arpa/inet.h>
@@ -43,7 +44,7 @@ static struct plan bundles_read_plan(const struct element *container, const stru
 	plan.replicas = replicas == NULL && plan.promoted > 0 ? plan.promoted
 							      : bundles_read_count(replicas, 1);
 	plan.per_host = bundles_read_count(element_get(container, SW_REPLICAS_PER_HOST), 1);
-	if (plan.ip != NULL && *plan.ip == '\0')
+	if (same_text(plan.ip, ""))
 		plan.ip = NULL;
 	return plan;
 }

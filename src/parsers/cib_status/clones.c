@@ -169,7 +169,7 @@ struct st_resource *clones_instance_on(struct st_cluster *cluster, struct st_res
 {
 	struct st_resource *found = clones_choose(cluster, clone, member, node);
 	/* The resource may still run on a lost node, but must not use up an instance that another node could run. */
-	bool is_lost = (!node->online || node->unclean) && !nodes_is_guest(node);
+	bool is_lost = !status_node_is_well(node) && !nodes_is_guest(node);
 	if (found != NULL && !found->needs_fencing && is_lost &&
 	    clone->clone->max != (int64_t)cluster->nodes.count)
 		found = NULL;

@@ -32,7 +32,7 @@ static size_t effects_active_nodes(const struct st_resource *resource)
 	size_t count = 0;
 	for (size_t i = 0; i < resource->on.count; i++) {
 		const struct st_node *node = resource->on.items[i];
-		count += resource->needs_fencing || (node->online && !node->unclean);
+		count += resource->needs_fencing || status_node_is_well(node);
 	}
 	return count;
 }
@@ -81,7 +81,7 @@ static struct st_node *effects_current_node(const struct st_resource *resource)
 {
 	for (size_t i = 0; i < resource->on.count; i++) {
 		struct st_node *node = resource->on.items[i];
-		bool is_well = node->online && !node->unclean;
+		bool is_well = status_node_is_well(node);
 		if (resource->source != NULL ? resource->source == node
 					     : is_well && !resource->needs_fencing)
 			return node;

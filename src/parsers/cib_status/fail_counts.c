@@ -116,8 +116,7 @@ bool fail_counts_is_expired(struct st_cluster *cluster, struct st_node *node,
 	/* These results of a probe are no failures: running, not running, promoted, degraded, degraded and promoted. */
 	static const int32_t probe_results[] = { 0, 7, 8, 190, 191 };
 	for (size_t i = 0; i < ARRAY_SIZE(probe_results); i++) {
-		if (operation->is_monitor && operation->interval_ms == 0 &&
-		    operation->rc == probe_results[i])
+		if (record_is_probe(operation) && operation->rc == probe_results[i])
 			return false;
 	}
 	return true;

@@ -474,7 +474,7 @@ static bool operations_is_skipped(const struct operations *ops, const struct sta
 			r->role = PCMK_ROLE_UNKNOWN;
 		return true;
 	}
-	return result->rc != expected && (o->interval_ms == 0 || (node->online && !node->unclean));
+	return result->rc != expected && (o->interval_ms == 0 || status_node_is_well(node));
 }
 
 /* Whether an operation affects the state. Before Pacemaker 3.0, unknown ones and those without a result did, too. */

@@ -31,17 +31,12 @@
 #include "parsers/cib_status/steps.h"
 #include "parsers/cib_status/tree.h"
 
-static bool output_is_probe(const struct status_operation *o)
-{
-	return o->is_monitor && o->interval_ms == 0;
-}
-
 static void output_add_operation(const struct output *output, const struct status_operation *o,
 				 struct pcmk_operation *out)
 {
 	int32_t rc = MAX(o->rc, 0);
 	*out = (struct pcmk_operation){
-		.task = output_is_probe(o) ? "probe" : output_text(output, o->task),
+		.task = record_is_probe(o) ? "probe" : output_text(output, o->task),
 		.rc_text = result_rc_word(rc, output->cluster->features),
 		.last_change = output_stamp(output, o->changed_s),
 		.interval_ms = o->interval_ms > 0 ? o->interval_ms : -1,
@@ -61,7 +56,7 @@ static void output_add_entry(struct output *output, struct st_node *node,
 	for (size_t i = 0; i < entry->count; i++) {
 		struct status_operation *o = &entry->operations[i];
 		/* Probes that found nothing are left out. */
-		if (strcmp(o->task, "notify") != 0 && !(output_is_probe(o) && o->rc == 7))
+		if (strcmp(o->task, "notify") != 0 && !(record_is_probe(o) && o->rc == 7))
 			cib_document_list_add(&operations, o, cluster->arena);
 	}
 	if (operations.count == 0 || resource == NULL)

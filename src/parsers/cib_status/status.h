@@ -54,6 +54,12 @@ struct st_node {
 	bool is_doubtful;
 };
 
+/* Online, and not waiting to be fenced. */
+static inline bool status_node_is_well(const struct st_node *node)
+{
+	return node->online && !node->unclean;
+}
+
 /* The failures of one resource according to a node's attributes. */
 struct st_fail {
 	const char *id; /* may be that of an instance */

@@ -267,7 +267,7 @@ static bool detect_is_log(struct slice text)
 /* The header, or a row of a table that has lost it. */
 static bool detect_is_statistics(struct slice line)
 {
-	line.len -= line.len > 0 && line.s[line.len - 1] == '\r';
+	line.len -= slice_ends(line, "\r");
 	const struct csv_record record = { .text = line.s, .len = line.len };
 	if (slice_has(line, "\"objType\":"))
 		return true;
@@ -275,15 +275,9 @@ static bool detect_is_statistics(struct slice line)
 		return haproxy_table_separator(&record) != '\0' ||
 		       haproxy_columns_is_header(line.s, line.len);
 	/* Each row has empty cells, and a name or a state of HAProxy's own. */
-	static const char *const cells[] = { ",FRONTEND,", ",BACKEND,", ",UP",       ",DOWN",
-					     ",MAINT",     ",DRAIN",    ",no check," };
-	if (!slice_has(line, ",,"))
-		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(cells); i++) {
-		if (slice_has(line, cells[i]))
-			return true;
-	}
-	return false;
+	static const char *const cells[] = { ",FRONTEND,", ",BACKEND,", ",UP",        ",DOWN",
+					     ",MAINT",     ",DRAIN",    ",no check,", NULL };
+	return slice_has(line, ",,") && slice_has_one_of(line, cells);
 }
 
 /* "backend web" or "listen stats :1936", but not "backend web has no server available!". */

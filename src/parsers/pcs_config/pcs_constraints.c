@@ -4,6 +4,7 @@
 /* Converts the constraints in `pcs config`. pcs 0.11.6 changed their format: "a with b (score:1)"
  * became "resource 'a' with resource 'b'", with the attributes below it. */
 
+#include "base/same.h"
 #include "parsers/pcs_config/writer.h"
 
 #include <string.h>
@@ -172,7 +173,7 @@ static void pcs_constraints_add_locations(struct pcs_writer *w, struct outline_l
 	OUTLINE_FOREACH (line, list) {
 		const char *node = outline_after(line->text, "Enabled on:|Disabled on:|Node:");
 		const char *id = outline_after(line->text, "Constraint:|Constraint (expired):");
-		if (node != NULL && node[0] == '\0') {
+		if (same_text(node, "")) {
 			pcs_constraints_add_locations(w, line, key, resource);
 		} else if (node != NULL || id != NULL) {
 			struct outline_words words = outline_split(text_or(node, id), w->arena);

@@ -76,7 +76,7 @@ static struct xml_element *pcs_rules_add_agent(struct pcs_writer *w, struct xml_
 	char *rest = arena_strdup(w->arena, outline_take(words));
 	for (size_t i = 0; names[i] != NULL && rest != NULL; i++) {
 		const char *part = strsep(&rest, ":");
-		xml_edit_set(expression, names[i], part[0] == '\0' ? NULL : part);
+		xml_edit_set(expression, names[i], text_if_empty(part, NULL));
 	}
 	return expression;
 }

@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/lines.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "parsers/haproxy_conf.h"
 #include "parsers/sanitize/damage.h"
@@ -119,14 +120,11 @@ static void haproxy_cfg_split(const char *s, struct arena *arena, struct cfg_lin
 /* Whether an argument makes HAProxy read a file, or refers to something that is left out. */
 static bool haproxy_cfg_needs_host(const char *word)
 {
-	static const char *const parts[] = { "map(",  "map_",   "-acl(",     "jwt_",
-					     "lua.",  "ring@",  "http_auth", "51d.",
-					     "wurfl", "da-csv", "debug(" };
-	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
-		if (strstr(word, parts[i]) != NULL)
-			return true;
-	}
-	return text_has_prefix_of("-f|quic4@|quic6@", word) || strstr(word, "errorfile") != NULL ||
+	static const char *const parts[] = { "map(",   "map_",      "-acl(", "jwt_",  "lua.",
+					     "ring@",  "http_auth", "51d.",  "wurfl", "da-csv",
+					     "debug(", "errorfile", NULL };
+	return slice_has_one_of(slice_of(word), parts) ||
+	       text_has_prefix_of("-f|quic4@|quic6@", word) ||
 	       text_is_choice("file|lf-file|send-spoe-group|external-check|use-service", word);
 }
 

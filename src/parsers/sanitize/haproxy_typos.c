@@ -61,7 +61,7 @@ static void haproxy_typos_add_words(struct vec *words, const char *text, const c
 {
 	for (size_t len; *text != '\0'; text += len + (len == 0)) {
 		len = strspn(text, KEYWORD_CHARS);
-		if (len > 0 && (len != strlen(except) || memcmp(text, except, len) != 0))
+		if (len > 0 && !slice_is((struct slice){ text, len }, except))
 			VEC_PUSH(words, const char *, arena_strndup(arena, text, len));
 	}
 }

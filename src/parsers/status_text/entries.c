@@ -241,14 +241,19 @@ static bool entries_ends_in_time(const char *s, const char *before)
 	return time == NULL || strlen(time + strlen(before)) < strlen("Tue Nov 3 04:02:00 2026");
 }
 
+/* Whether a line goes on with a list of NAME=VALUE. */
+static bool entries_continues_pairs(const char *held, const char *line)
+{
+	return entries_has_open_quote(held) || strchr(line, '=') != NULL;
+}
+
 static bool entries_continues_failure(const char *held, const char *line)
 {
 	if (strstr(held, " (node=") != NULL)
 		return strstr(held, "): ") == NULL || islower((unsigned char)line[0]);
 	if (strstr(held, "call=") != NULL)
 		return strstr(held, "exec=") == NULL &&
-		       (scan_ends_with(held, ",") || entries_has_open_quote(held) ||
-			strchr(line, '=') != NULL);
+		       (scan_ends_with(held, ",") || entries_continues_pairs(held, line));
 	return entries_ends_in_time(held, " at ") || entries_is_open(held, '(', ')') ||
 	       scan_ends_with(held, " after") || text_has_prefix(line, "after ");
 }
@@ -282,13 +287,12 @@ static bool entries_continues(enum status_entry_kind kind, const char *held, con
 	case ENTRY_FAILURE: return entries_continues_failure(held, line);
 	case ENTRY_RESOURCE: return is_open || entries_continues_resource(held, line);
 	case ENTRY_FENCING:
-		return is_open || entries_has_open_quote(held) || strchr(line, '=') != NULL ||
+		return is_open || entries_continues_pairs(held, line) ||
 		       (strchr(held, '=') == NULL && strstr(held, "pending") == NULL &&
 			entries_ends_in_time(held, " at "));
 	case ENTRY_FAIL_COUNT:
 	case ENTRY_OPERATION:
-	case ENTRY_TICKET:
-		return is_open || entries_has_open_quote(held) || strchr(line, '=') != NULL;
+	case ENTRY_TICKET: return is_open || entries_continues_pairs(held, line);
 	case ENTRY_BAN: return strstr(held, " on ") == NULL;
 	default: return is_open || line[0] == '(' || line[0] == '[';
 	}

@@ -59,7 +59,7 @@ static struct pcmk_node status_text_nodes_scan_name(struct status_reader *reader
 						    bool may_be_guest)
 {
 	struct slice word = { *s, strcspn(*s, " ]") };
-	word.len -= word.len > 0 && word.s[word.len - 1] == ':';
+	word.len -= slice_ends(word, ":");
 	*s += word.len + (word.s[word.len] == ' ');
 	struct pcmk_node node = { .name = status_text_reader_copy(reader, word) };
 	if (may_be_guest && node.name != NULL &&

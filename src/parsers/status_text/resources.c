@@ -231,7 +231,7 @@ enum status_read status_text_resources_read_set(struct status_reader *reader,
 	scan_until(&s, ":");
 	scan_take(&s, ":");
 	struct slice id = scan_until(&s, " ");
-	id.len -= id.len > 0 && id.s[id.len - 1] == ':';
+	id.len -= slice_ends(id, ":");
 	r.id = r.kind == PCMK_REPLICA ? "" : status_text_reader_copy(reader, id);
 	if (r.id == NULL)
 		return STATUS_READ_MALFORMED;

@@ -25,7 +25,7 @@ void status_text_rows_end(struct status_reader *reader)
 static const char *status_text_rows_scan_id(struct status_reader *reader, const char **s)
 {
 	struct slice id = scan_until(s, " ");
-	id.len -= id.len > 0 && id.s[id.len - 1] == ':';
+	id.len -= slice_ends(id, ":");
 	return status_text_reader_copy(reader, id);
 }
 
