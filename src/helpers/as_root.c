@@ -18,6 +18,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/channel_wire.h"
+#include "base/files/same_file.h"
 #include "base/hidden_args.h"
 #include "base/program.h"
 #include "base/same.h"
@@ -284,8 +285,7 @@ static bool as_root_is_self(const char *dir, size_t len, const struct stat *self
 	struct bytes path = { 0 };
 	struct stat found;
 	bytes_printf(&path, "%.*s/sudo", (int)len, dir);
-	bool same = stat(path.data, &found) == 0 && found.st_dev == self->st_dev &&
-		    found.st_ino == self->st_ino;
+	bool same = stat(path.data, &found) == 0 && same_file(&found, self);
 	bytes_done(&path);
 	return same;
 }

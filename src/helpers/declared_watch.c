@@ -22,7 +22,7 @@ static void declared_watch_load(struct declared_watch *watch, const struct daemo
 	struct bytes environment = daemons_read_environment(master->pid);
 	daemons_read_haproxy(master, watch->arena, &files);
 	/* An unknown environment may override "presetenv". */
-	if (master->knows_files && text.len > 0 && !files.denied && !files.is_cut &&
+	if (master->knows_files && text.len > 0 && daemons_text_is_whole(&files) &&
 	    (environment.len > 0 || strstr(text.data, "presetenv") == NULL)) {
 		const struct haproxy_file file = { .text = text.data, .len = text.len };
 		watch->parsed =

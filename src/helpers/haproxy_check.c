@@ -201,7 +201,7 @@ static const char *haproxy_check_read(const struct daemon_process *process, stru
 	struct daemons_text files = { .text = &text };
 	daemons_read_haproxy(process, arena, &files);
 	const char *config = arena_take(arena, &text);
-	if (config[0] == '\0' || files.denied || files.is_cut ||
+	if (config[0] == '\0' || !daemons_text_is_whole(&files) ||
 	    haproxy_effects_are_possible(config))
 		return NULL;
 	return config;

@@ -123,7 +123,7 @@ static void haproxy_process_read_config(struct haproxy_process *process)
 	haproxy_process_leave_chroot(process);
 	daemons_read_haproxy(&process->view, process->arena, &files);
 	process->stats = haproxy_stats_read(text_or(text.data, ""), &environment, process->arena);
-	process->has_config = text.len > 0 && !files.denied && !files.is_cut;
+	process->has_config = text.len > 0 && daemons_text_is_whole(&files);
 	process->has_draft = files.changed_ms > process->started_ms;
 	bytes_done(&environment);
 	bytes_done(&text);

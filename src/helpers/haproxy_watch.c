@@ -303,10 +303,10 @@ static void haproxy_watch_load(struct haproxy_watch *w, const struct daemon_proc
 	now.certificates = renewals_list_files(model, master->pid != 0 ? master->pid : getpid(),
 					       master->root, arena);
 	now.inputs = haproxy_inputs_find(model, master, &now.certificates, arena);
-	now.is_sample = !files.denied && !files.is_cut && haproxy_watch_is_sample(model);
+	now.is_sample = daemons_text_is_whole(&files) && haproxy_watch_is_sample(model);
 	now.logs_requests = listening_logs_requests(model);
 	now.sets_no_limit =
-		text.len > 0 && !files.denied && !files.is_cut && !listening_limits_more(model);
+		text.len > 0 && daemons_text_is_whole(&files) && !listening_limits_more(model);
 	const char *edited = text_or(daemons_find_newest_file(master, arena), now.file);
 	conf_watch_read(&w->edits, text_or(text.data, ""),
 			&(struct network_edit){ .file = edited, .at_ms = changed_ms },

@@ -37,7 +37,7 @@ static bool keepalived_host_load(const struct host_search *s, const char *path,
 	s->out->changed_ms = one.changed_ms;
 	s->out->denied = s->out->denied || one.denied;
 	*file = (struct keepalived_file){ path, arena_take(s->arena, &text) };
-	return !one.denied && !one.is_cut;
+	return daemons_text_is_whole(&one);
 }
 
 static bool keepalived_host_find(void *user, const char *pattern, struct vec *files)

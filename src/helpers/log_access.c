@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 
@@ -34,9 +35,7 @@ bool log_access_has_name(const char *path)
 /* Cuts off the number or date that a rotation has appended. */
 static const char *log_access_cut_rotation(char *path)
 {
-	size_t len = strlen(path);
-	while (len > 0 && strchr("0123456789.-", path[len - 1]) != NULL)
-		len--;
+	const size_t len = slice_trim_right(slice_of(path), "0123456789.-").len;
 	if (path[len] == '.' || path[len] == '-')
 		path[len] = '\0';
 	return path;

@@ -695,9 +695,8 @@ bool owner_guess(const char *proxy, struct arena *arena, struct owner *out)
 
 static bool owner_is_log(const char *path)
 {
-	size_t len = strlen(path);
-	return text_has_prefix(path, "/var/log/") && strstr(path, "access") == NULL && len > 4 &&
-	       strcmp(path + len - 4, ".log") == 0;
+	return text_has_prefix(path, "/var/log/") && strstr(path, "access") == NULL &&
+	       owner_has_suffix(path, ".log");
 }
 
 /* Adds the logs that a process has open. Returns the new count. */

@@ -22,6 +22,7 @@
 #include "base/hidden_args.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/as_root.h"
@@ -224,11 +225,11 @@ static struct unit_state service_query_container(const struct owner *owner, stru
 		state.status = strsep(&rest, " \n");
 		/* "2026-12-23T23:42:48.743935062Z", with quotes; for a running container, this is an earlier end. */
 		const char *ended = strsep(&rest, "\"") == NULL ? NULL : strsep(&rest, "\"");
-		if (!same_text(state.active, "exited") || ended == NULL ||
+		if (!same_text(state.active, "exited") ||
 		    !clock_parse(ended, NULL, &state.since_ms))
 			state.since_ms = -1;
 		const char *begun = strsep(&rest, "\"") == NULL ? NULL : strsep(&rest, "\"");
-		if (begun == NULL || !clock_parse(begun, NULL, &state.begun_ms))
+		if (!clock_parse(begun, NULL, &state.begun_ms))
 			state.begun_ms = -1;
 		if (strstr(text_or(rest, ""), "oom=true") != NULL && state.since_ms >= 0)
 			state.result = "oom-kill";
@@ -300,7 +301,7 @@ static void service_print_units(const char *key, const char *units, const char *
 {
 	for (const char *at = units + strspn(units, " "); *at != '\0'; at += strspn(at, " ")) {
 		size_t len = strcspn(at, " ");
-		if (own == NULL || strlen(own) != len || memcmp(own, at, len) != 0)
+		if (own == NULL || !slice_is((struct slice){ at, len }, own))
 			printf("%s %.*s\n", key, (int)len, at);
 		at += len;
 	}

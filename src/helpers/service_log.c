@@ -164,7 +164,7 @@ static size_t service_log_match(const struct owner *owner, struct arena *arena,
 		matches[count++] = hidden_args_select_unit(owner->unit, arena);
 		return count;
 	}
-	if (owner->unit != NULL && unit_name_is_socket(owner->unit)) {
+	if (unit_name_is_socket(owner->unit)) {
 		/* systemd itself opens the port. */
 		matches[count++] = hidden_args_select_unit(owner->unit, arena);
 		matches[count++] =

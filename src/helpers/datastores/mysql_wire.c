@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "helpers/datastores/link.h"
 #include "model/network/mysql_protocol.h"
@@ -58,22 +59,29 @@ static enum sql_outcome mysql_wire_give_up(struct datastore_link *link)
 
 enum sql_outcome mysql_wire_judge_error(uint64_t code)
 {
-	switch (code) {
-	case ER_CON_COUNT_ERROR: return SQL_FULL;
-	case ER_UNKNOWN_COM_ERROR:
-	case ER_SERVER_SHUTDOWN:
-	case ER_CONNECTION_KILLED: return SQL_NOT_READY;
-	case ER_OUT_OF_RESOURCES:
-	case ER_CANT_CREATE_THREAD:
-	case ER_TOO_MANY_USER_CONNECTIONS:
-	case ER_USER_LIMIT_REACHED:
-	case ER_QUERY_INTERRUPTED:
-	case ER_STATEMENT_TIMEOUT: return SQL_NO_RESPONSE;
-	case ER_ACCESS_DENIED_ERROR:
-	case ER_ACCESS_DENIED_NO_PASSWORD_ERROR:
-	case ER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK: return SQL_DENIED;
-	default: return SQL_REFUSED;
+	static const struct {
+		uint64_t code;
+		enum sql_outcome outcome;
+	} errors[] = {
+		{ ER_CON_COUNT_ERROR, SQL_FULL },
+		{ ER_UNKNOWN_COM_ERROR, SQL_NOT_READY },
+		{ ER_SERVER_SHUTDOWN, SQL_NOT_READY },
+		{ ER_CONNECTION_KILLED, SQL_NOT_READY },
+		{ ER_OUT_OF_RESOURCES, SQL_NO_RESPONSE },
+		{ ER_CANT_CREATE_THREAD, SQL_NO_RESPONSE },
+		{ ER_TOO_MANY_USER_CONNECTIONS, SQL_NO_RESPONSE },
+		{ ER_USER_LIMIT_REACHED, SQL_NO_RESPONSE },
+		{ ER_QUERY_INTERRUPTED, SQL_NO_RESPONSE },
+		{ ER_STATEMENT_TIMEOUT, SQL_NO_RESPONSE },
+		{ ER_ACCESS_DENIED_ERROR, SQL_DENIED },
+		{ ER_ACCESS_DENIED_NO_PASSWORD_ERROR, SQL_DENIED },
+		{ ER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK, SQL_DENIED },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(errors); i++) {
+		if (errors[i].code == code)
+			return errors[i].outcome;
 	}
+	return SQL_REFUSED;
 }
 
 static enum sql_outcome mysql_wire_read_packet(struct datastore_link *link, struct arena *arena,

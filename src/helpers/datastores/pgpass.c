@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "helpers/datastores/target.h"
 
 static const char *pgpass_next_field(char **line)
@@ -50,7 +51,7 @@ const char *pgpass_find(char *text, const struct datastore_target *target, const
 		if (pgpass_next_matches(&line, port) && pgpass_next_matches(&line, database) &&
 		    pgpass_next_matches(&line, user) && pgpass_is_host(host, port, target, arena)) {
 			const char *password = pgpass_next_field(&line);
-			return password[0] == '\0' ? NULL : password;
+			return text_if_empty(password, NULL);
 		}
 	}
 	return NULL;

@@ -158,9 +158,9 @@ static void postgresql_check_blocker(struct datastore_poll *poll, const struct s
 									      waits) };
 	/* In a gap, a passing blocker must not get the blame. */
 	if (waits.cause != 0 || waits.lasting > 0) {
-		blocked.subject = state[0] == '\0' ? NULL : state;
+		blocked.subject = text_if_empty(state, NULL);
 		blocked.session = sql_get_number(blocker, 0, "pid");
-		blocked.user = user[0] == '\0' ? NULL : user;
+		blocked.user = text_if_empty(user, NULL);
 	}
 	if (blocked.figure > 0)
 		driver_add_condition(poll, blocked);

@@ -50,8 +50,7 @@ static const struct network_socket *rabbitmq_find_distribution(const struct data
 	if (strstr(text_or(rabbitmq_find_option(target, "-proto_dist"), ""), "tls") != NULL)
 		return NULL;
 	const char *configured = target_getenv(target, "RABBITMQ_DIST_PORT", poll->arena);
-	if (configured != NULL)
-		num_i64(configured, 1, UINT16_MAX, &expected);
+	num_i64(configured, 1, UINT16_MAX, &expected);
 	for (size_t i = 0; i < target->socket_count; i++) {
 		const int64_t port = target->sockets[i].at.port;
 		if (port == expected || (port >= PORT_FIRST && port <= PORT_LAST))

@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "helpers/proc/output_read.h"
 
 /* Redis overwrites its arguments with a title, so its file has to be searched for. */
@@ -110,7 +111,7 @@ static void redis_conf_read(struct redis_conf *conf, const char *path)
 		} else if (strcasecmp(key, "dir") == 0) {
 			conf->directory = value;
 		} else if (strcasecmp(key, "requirepass") == 0) {
-			conf->password = *value == '\0' ? NULL : value;
+			conf->password = text_if_empty(value, NULL);
 		} else if (strcasecmp(key, "include") == 0) {
 			const struct names files =
 				redis_conf_glob(conf->target, value, conf->arena);

@@ -91,6 +91,11 @@ struct daemons_text {
 	bool is_cut; /* one is too large, and only its end is read */
 };
 
+static inline bool daemons_text_is_whole(const struct daemons_text *files)
+{
+	return !files->denied && !files->is_cut;
+}
+
 void daemons_read_haproxy(const struct daemon_process *process, struct arena *arena,
 			  struct daemons_text *out);
 

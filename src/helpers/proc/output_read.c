@@ -20,6 +20,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "helpers/proc/child.h"
 
 /* A log may grow while it is read. */
@@ -197,7 +198,7 @@ const char *output_find_value(struct arena *arena, const char *text, const char 
 
 char *output_next_line(char **text)
 {
-	if (*text == NULL || **text == '\0')
+	if (text_is_empty(*text))
 		return NULL;
 	return strsep(text, "\n");
 }
