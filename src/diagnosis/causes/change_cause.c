@@ -270,23 +270,20 @@ static bool change_cause_is_held_back(const struct application_node *replica)
 /* Whether a problem can be the scheduler's decision, unlike a full disk or a broken replication link. */
 static bool change_cause_is_of_placement(const struct suspects *s)
 {
+	static const bool of_placement[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_RESOURCE_STOPPED] = true, [PROBLEM_RESOURCE_NOT_PROMOTED] = true,
+		[PROBLEM_PROMOTED_TOO_FEW] = true, [PROBLEM_APPLICATION_DOWN] = true,
+		[PROBLEM_VIP_ON_REPLICA] = true,   [PROBLEM_VIP_WITHOUT_PROXY] = true,
+	};
 	if (s->problem->under_way)
 		return false;
 	/* Reverting a change of placement could promote the stale replica. */
 	if (change_cause_has_replica(s, change_cause_is_stale))
 		return false;
-	switch (s->problem->id) {
-	case PROBLEM_DATA_UNPROTECTED:
-	case PROBLEM_REPLICATION_DEGRADED:
+	if (s->problem->id == PROBLEM_DATA_UNPROTECTED ||
+	    s->problem->id == PROBLEM_REPLICATION_DEGRADED)
 		return change_cause_has_replica(s, change_cause_is_held_back);
-	case PROBLEM_RESOURCE_STOPPED:
-	case PROBLEM_RESOURCE_NOT_PROMOTED:
-	case PROBLEM_PROMOTED_TOO_FEW:
-	case PROBLEM_APPLICATION_DOWN:
-	case PROBLEM_VIP_ON_REPLICA:
-	case PROBLEM_VIP_WITHOUT_PROXY: return true;
-	default: return false;
-	}
+	return of_placement[s->problem->id];
 }
 
 /* Whether the scheduler reads a node attribute. */
@@ -404,24 +401,18 @@ static bool change_cause_is_of_haproxy(const struct problem *p)
 /* Whether the failing host has shown a reason that no setting of the cluster accounts for. */
 static bool change_cause_is_explained(const struct suspects *s)
 {
+	static const bool of_host[REASON_KIND_COUNT] = {
+		[REASON_DISK_FULL] = true,  [REASON_NO_INODES] = true, [REASON_STORAGE] = true,
+		[REASON_FILE_LIMIT] = true, [REASON_NO_MEMORY] = true, [REASON_KILLED] = true,
+	};
 	const struct reason *reason = s->problem->reason;
 	if (reason == NULL)
 		return s->problem->id == PROBLEM_PROCESS_SUSPENDED;
 	if (s->problem->id == PROBLEM_DATABASE_IMPAIRED || s->problem->id == PROBLEM_REPLICA_BEHIND)
 		return reason->kind != REASON_WRONG_ROLE;
-	switch (reason->kind) {
-	case REASON_DISK_FULL:
-	case REASON_NO_INODES:
-	case REASON_STORAGE:
-	case REASON_FILE_LIMIT:
-	case REASON_NO_MEMORY:
-	case REASON_KILLED: return true;
-	case REASON_ERROR:
-		if (s->problem->id == PROBLEM_APPLICATION_ERRORS)
-			return true;
-		break;
-	default: break;
-	}
+	if (of_host[reason->kind] ||
+	    (reason->kind == REASON_ERROR && s->problem->id == PROBLEM_APPLICATION_ERRORS))
+		return true;
 	return change_cause_is_of_haproxy(s->problem) && service_is_down(reason->unit);
 }
 
@@ -531,19 +522,19 @@ static bool change_cause_is_section_of(const struct suspects *s, const struct ne
 
 static enum edit_effect change_cause_needed_effect(const struct problem *p)
 {
-	switch (p->id) {
-	case PROBLEM_BACKEND_DEGRADED:
-	case PROBLEM_BACKEND_DOWN:
-	case PROBLEM_BACKEND_WAS_DOWN:
-	case PROBLEM_NODE_SERVERS_DOWN:
-	case PROBLEM_SERVER_DOWN:
-	case PROBLEM_SERVER_FLAPPING:
-	case PROBLEM_SERVER_UNREACHABLE: return EDIT_BREAKS_CHECKS;
-	case PROBLEM_APPLICATION_ERRORS:
-	case PROBLEM_CLIENT_ERRORS:
-	case PROBLEM_SERVER_FAILS_REQUESTS: return EDIT_BREAKS_RESPONSES;
-	default: return EDIT_BREAKS_DELIVERY;
-	}
+	static const enum edit_effect effects[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_BACKEND_DEGRADED] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_BACKEND_DOWN] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_BACKEND_WAS_DOWN] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_NODE_SERVERS_DOWN] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_SERVER_DOWN] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_SERVER_FLAPPING] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_SERVER_UNREACHABLE] = EDIT_BREAKS_CHECKS,
+		[PROBLEM_APPLICATION_ERRORS] = EDIT_BREAKS_RESPONSES,
+		[PROBLEM_CLIENT_ERRORS] = EDIT_BREAKS_RESPONSES,
+		[PROBLEM_SERVER_FAILS_REQUESTS] = EDIT_BREAKS_RESPONSES,
+	};
+	return effects[p->id] == 0 ? EDIT_BREAKS_DELIVERY : effects[p->id];
 }
 
 /* Whether an edited line is that of a server that passes its checks. */

@@ -58,16 +58,11 @@ static const char *daemon_list_key(const struct network_daemon *daemon, struct a
 	return arena_printf(arena, "%s %s", name, daemon->configs.items[0]);
 }
 
-static bool daemon_list_has_all_sockets(const struct link_host *host)
-{
-	return host != NULL && host->facts != NULL && host->facts->has_all_sockets;
-}
-
 /* `host` and `daemon` may be NULL. */
 static void daemon_list_add(struct daemon_list_search *s, const struct link_host *host,
 			    const struct network_daemon *daemon, struct daemon_list_member member)
 {
-	if (!daemon_list_has_all_sockets(host) || s->daemon_list.members.count == MEMBERS_MAX)
+	if (!links_has_all_sockets(host) || s->daemon_list.members.count == MEMBERS_MAX)
 		return;
 	if (daemon != NULL)
 		member.daemon = *daemon;
@@ -112,7 +107,7 @@ static void daemon_list_add_link(struct daemon_list_search *s, const struct serv
 	member.is_down = member.is_down || link->owner == NULL || links_is_missing(link->listener);
 	if (link->owner != NULL)
 		daemon_list_add(s, link->host, link->owner->daemon, member);
-	else if (daemon_list_has_all_sockets(link->host))
+	else if (links_has_all_sockets(link->host))
 		daemon_list_add(s, link->host, daemon_list_find_retired(s, link->host, &member),
 				member);
 }
@@ -346,21 +341,21 @@ static bool daemon_list_is_at(const struct cluster *cluster, const struct proble
 
 static bool daemon_list_is_of_stack(const struct problem *p)
 {
-	switch (p->id) {
-	case PROBLEM_COROSYNC_DOWN:
-	case PROBLEM_FENCING_FAILED:
-	case PROBLEM_LINK_ALL_DOWN:
-	case PROBLEM_LINK_DOWN:
-	case PROBLEM_MEMBERSHIP_DIFFERS:
-	case PROBLEM_NO_DC:
-	case PROBLEM_NO_QUORUM:
-	case PROBLEM_NODE_OFFLINE:
-	case PROBLEM_NODE_PENDING_LONG:
-	case PROBLEM_NODE_UNCLEAN:
-	case PROBLEM_PACEMAKER_NOT_RUNNING_HERE:
-	case PROBLEM_QDEVICE_LOST: return true;
-	default: return false;
-	}
+	static const bool of_stack[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_COROSYNC_DOWN] = true,
+		[PROBLEM_FENCING_FAILED] = true,
+		[PROBLEM_LINK_ALL_DOWN] = true,
+		[PROBLEM_LINK_DOWN] = true,
+		[PROBLEM_MEMBERSHIP_DIFFERS] = true,
+		[PROBLEM_NO_DC] = true,
+		[PROBLEM_NO_QUORUM] = true,
+		[PROBLEM_NODE_OFFLINE] = true,
+		[PROBLEM_NODE_PENDING_LONG] = true,
+		[PROBLEM_NODE_UNCLEAN] = true,
+		[PROBLEM_PACEMAKER_NOT_RUNNING_HERE] = true,
+		[PROBLEM_QDEVICE_LOST] = true,
+	};
+	return of_stack[p->id];
 }
 
 static bool daemon_list_may_respond(const struct daemon_list_search *s,

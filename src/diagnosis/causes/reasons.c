@@ -32,22 +32,16 @@
 
 bool causes_wants_log(const struct problem *problem)
 {
-	if (problem->over || problem->severity < SEVERITY_WARNING || problem->about.proxy == NULL)
-		return false;
-	switch (problem->id) {
-	case PROBLEM_SERVER_FAILS_REQUESTS:
-	case PROBLEM_SERVER_OUTLIER:
-	case PROBLEM_APPLICATION_ERRORS:
-	case PROBLEM_ANSWERS_CUT:
-	case PROBLEM_ANSWERS_MISSING:
-	case PROBLEM_ANSWERS_SLOW:
-	case PROBLEM_ANSWERS_STOPPED:
-	case PROBLEM_CLIENT_ERRORS:
-	case PROBLEM_CONNECTIONS_CLOSED:
-	case PROBLEM_PROBE_FAILED:
-	case PROBLEM_SERVERS_REFUSE: return true;
-	default: return false;
-	}
+	static const bool is_logged[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_SERVER_FAILS_REQUESTS] = true, [PROBLEM_SERVER_OUTLIER] = true,
+		[PROBLEM_APPLICATION_ERRORS] = true,    [PROBLEM_ANSWERS_CUT] = true,
+		[PROBLEM_ANSWERS_MISSING] = true,       [PROBLEM_ANSWERS_SLOW] = true,
+		[PROBLEM_ANSWERS_STOPPED] = true,       [PROBLEM_CLIENT_ERRORS] = true,
+		[PROBLEM_CONNECTIONS_CLOSED] = true,    [PROBLEM_PROBE_FAILED] = true,
+		[PROBLEM_SERVERS_REFUSE] = true,
+	};
+	return is_logged[problem->id] && !problem->over && problem->severity >= SEVERITY_WARNING &&
+	       problem->about.proxy != NULL;
 }
 
 static bool reasons_is_of_checks(const struct problem *p)

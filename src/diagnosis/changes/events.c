@@ -164,7 +164,7 @@ struct statement event_statement(const struct event *event)
 	const char *parts[PART_COUNT];
 	const char *at = event->parts;
 	for (size_t i = 0; i < PART_COUNT; i++) {
-		parts[i] = at[0] == '\0' ? NULL : at;
+		parts[i] = text_if_empty(at, NULL);
 		at += strlen(at) + 1;
 	}
 	if (parts[PART_NAME] == NULL && parts[PART_STATE] == NULL)

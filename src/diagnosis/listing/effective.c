@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/error.h"
+#include "base/find_text.h"
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -247,10 +248,7 @@ const struct effective_operation *effective_operations(const struct effective_co
 	for (*count = 0; *count < r->operation_count; (*count)++)
 		all[*count] = effective_operation(c, r, &r->operations[*count]);
 	for (size_t i = 0; c->builtin && r->kind == CIB_PRIMITIVE && i < ARRAY_SIZE(implied); i++) {
-		size_t k = 0;
-		while (k < r->operation_count && !same_text(r->operations[k].name, implied[i].name))
-			k++;
-		if (k == r->operation_count)
+		if (FIND_BY(r->operations, r->operation_count, name, implied[i].name) == NULL)
 			all[(*count)++] = effective_operation(c, r, &implied[i]);
 	}
 	return all;

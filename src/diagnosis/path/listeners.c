@@ -130,7 +130,7 @@ static void listeners_link_vip_servers(struct path_builder *b, struct path_liste
 	const struct cluster *c = b->cluster;
 	for (size_t i = 0; i < c->odd_proxy_count; i++) {
 		const uint32_t hop = path_server(b->path, c->odd_proxies[i]);
-		if (hop == PATH_NONE || path_hop(b->path, hop)->fault != FAULT_DOWN)
+		if (!path_has_fault(b->path, hop, FAULT_DOWN))
 			continue;
 		const struct server_link link = links_of_server(c, &c->proxies[c->odd_proxies[i]]);
 		if (link.is_vip && link.owner != NULL && link.host->facts == broken->host->facts &&

@@ -5,6 +5,7 @@
  * declared needs show. */
 
 #include "model/network/network.h"
+#include "base/find_text.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -166,10 +167,8 @@ const struct network_proxy *path_find_binds(const struct cluster *c, size_t fron
 {
 	const struct cluster_proxy *row = &c->proxies[frontend];
 	const struct network_proxy *conf = network_find_proxy(c, row->instance, row->row->proxy);
-	for (size_t i = 0; conf != NULL && i < conf->bind_count; i++) {
-		if (strcmp(conf->binds[i].address, "*") == 0)
-			return NULL;
-	}
+	if (conf != NULL && FIND_BY(conf->binds, conf->bind_count, address, "*") != NULL)
+		return NULL;
 	return conf != NULL && conf->bind_count > 0 ? conf : NULL;
 }
 

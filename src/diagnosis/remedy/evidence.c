@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/find_text.h"
 #include "base/same.h"
 #include "model/network/liveness.h"
 #include "model/network/network.h"
@@ -169,10 +170,10 @@ static bool evidence_is_unstartable(const struct cluster *c, const char *node, c
 		const struct network_facts *facts = network->hosts[i].facts;
 		if (!same_text(network->hosts[i].name, node))
 			continue;
-		for (size_t k = 0; k < facts->daemon_count; k++) {
-			if (same_text(facts->daemons[k].unit, unit))
-				return facts->daemons[k].setup == SETUP_REMOVED;
-		}
+		const struct network_daemon *daemon =
+			FIND_BY(facts->daemons, facts->daemon_count, unit, unit);
+		if (daemon != NULL)
+			return daemon->setup == SETUP_REMOVED;
 	}
 	return false;
 }

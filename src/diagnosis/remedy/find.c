@@ -91,9 +91,12 @@ static void (*const remedies[PROBLEM_CODE_COUNT])(struct remedy_finder *f) = {
 /* With these problems nobody knows what runs where, so even a cleanup may start a second copy or stop the only one. */
 static bool find_is_uncertain(enum problem_code code)
 {
-	return code == PROBLEM_RESOURCE_BLOCKED || code == PROBLEM_RESOURCE_MULTIPLE_ACTIVE ||
-	       code == PROBLEM_RESOURCE_ORPHANED || code == PROBLEM_SHUTDOWN_LOCK ||
-	       code == PROBLEM_TWO_PRIMARIES || code == PROBLEM_NODE_UNCLEAN;
+	static const bool is_uncertain[PROBLEM_CODE_COUNT] = {
+		[PROBLEM_RESOURCE_BLOCKED] = true,  [PROBLEM_RESOURCE_MULTIPLE_ACTIVE] = true,
+		[PROBLEM_RESOURCE_ORPHANED] = true, [PROBLEM_SHUTDOWN_LOCK] = true,
+		[PROBLEM_TWO_PRIMARIES] = true,     [PROBLEM_NODE_UNCLEAN] = true,
+	};
+	return is_uncertain[code];
 }
 
 static void find_on_demand(struct remedy_finder *f, const struct problem *problem);

@@ -55,14 +55,11 @@ static bool order_is_start(const struct remedy_step *step)
 /* Whether a changed file could be behind a reason. */
 static bool order_may_blame_file(const struct reason *reason)
 {
-	switch (reason_kind_of(reason)) {
-	case REASON_BAD_CHECK:
-	case REASON_CONFIG:
-	case REASON_ERROR:
-	case REASON_NO_LISTENER:
-	case REASON_UNKNOWN: return true;
-	default: return false;
-	}
+	static const bool may_blame[REASON_KIND_COUNT] = {
+		[REASON_BAD_CHECK] = true,   [REASON_CONFIG] = true,  [REASON_ERROR] = true,
+		[REASON_NO_LISTENER] = true, [REASON_UNKNOWN] = true,
+	};
+	return may_blame[reason_kind_of(reason)];
 }
 
 static bool order_is_logged(const struct problem *p, const char *path)

@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/map.h"
 #include "base/slices.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/review/finding.h"
 #include "model/cluster.h"
@@ -121,7 +122,7 @@ bool review_is_reported(const struct review *review, const char *code, const cha
 /* The id of an element for a sentence. A CIB that no schema has checked may lack it. */
 static inline const char *review_id(const char *id)
 {
-	return id == NULL ? "without id" : id;
+	return text_or(id, "without id");
 }
 
 /* A fencing level's ID, or else "1 of node1". NULL if the CIB lacks the ID. */
@@ -143,7 +144,7 @@ const struct machine **review_machines(struct review *review, enum machine_text 
 /* The name of a machine for a sentence. */
 static inline const char *review_machine_name(const struct machine *machine)
 {
-	return machine->name == NULL ? "a node" : machine->name;
+	return text_or(machine->name, "a node");
 }
 
 /* Whether only one instance of a promotable clone or bundle is promoted at a time. */

@@ -388,8 +388,7 @@ void experiments_check_vip(struct review *review)
 		if (planned->kind != EXPERIMENT_SWITCHOVER || planned->after == NULL)
 			continue;
 		const uint32_t clone = planned->resource;
-		if (planned->after[clone] == NULL ||
-		    same_text(planned->after[clone], review->settled[clone])) {
+		if (same_or_any(planned->after[clone], review->settled[clone])) {
 			experiments_skip(review, "no other node can be promoted",
 					 review_resource(review, clone)->id);
 			continue;
@@ -407,7 +406,7 @@ static void experiments_judge_failure(struct review *review, const struct planne
 	const struct cib_resource *r = review_resource(review, planned->resource);
 	const char *primary = review_resource(review, clone)->id;
 	const char *node = review->settled[clone];
-	if (node == NULL || same_text(planned->after[clone], node) ||
+	if (same_or_any(node, planned->after[clone]) ||
 	    review_is_reported(review, review->check->code, r->id))
 		return;
 	struct finding *finding =

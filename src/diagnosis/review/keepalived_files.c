@@ -224,8 +224,7 @@ void keepalived_files_read(struct review *review)
 			keepalived_files_mark_included(&search, saved);
 	}
 	VEC_FOREACH (const struct saved_file, saved, &all) {
-		if (saved->file.path == NULL ||
-		    map_get(&search.included, saved->file.path) == MAP_NONE)
+		if (map_get(&search.included, saved->file.path) == MAP_NONE)
 			keepalived_files_add_hosts(&search, saved);
 	}
 	map_done(&search.included);

@@ -20,8 +20,7 @@ static bool vip_colocation_may_follow(const struct review *review, uint32_t top)
 	for (size_t i = 0; i < review->cib->constraint_count; i++) {
 		const struct cib_constraint *c = &review->cib->constraints[i];
 		if (c->rule_count > 0 && c->node == NULL &&
-		    (c->resource == NULL ||
-		     same_text(c->resource, review_resource(review, top)->id)))
+		    same_or_any(c->resource, review_resource(review, top)->id))
 			return true;
 	}
 	return false;

@@ -308,8 +308,7 @@ static const char *configuration_placement_text(struct rule_context *ctx, struct
 						const char *resource)
 {
 	size_t i = cluster_resource_first(ctx->cluster, resource);
-	if (i == CLUSTER_NONE || ctx->pacemaker->resources[i].kind == PCMK_CLONE ||
-	    ctx->pacemaker->resources[i].kind == PCMK_BUNDLE)
+	if (i == CLUSTER_NONE || pacemaker_has_instances(ctx->pacemaker->resources[i].kind))
 		return NULL;
 	size_t end = pcmk_subtree_end(ctx->pacemaker, i);
 	for (size_t leaf = i; leaf < end; leaf++) {

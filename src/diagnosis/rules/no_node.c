@@ -132,9 +132,12 @@ static size_t no_node_guest_cause(const struct rule_context *ctx, size_t i, size
  * failures have problems of their own. */
 static bool no_node_is_held(enum placement_reason reason)
 {
-	return reason == PLACEMENT_NO_FENCING || reason == PLACEMENT_NOT_LET ||
-	       reason == PLACEMENT_MISCONFIGURED || reason == PLACEMENT_NO_ROOM ||
-	       reason == PLACEMENT_NOT_UNFENCED || reason == PLACEMENT_TOO_FEW;
+	static const bool holds[PLACEMENT_REASON_COUNT] = {
+		[PLACEMENT_NO_FENCING] = true,    [PLACEMENT_NOT_LET] = true,
+		[PLACEMENT_MISCONFIGURED] = true, [PLACEMENT_NO_ROOM] = true,
+		[PLACEMENT_NOT_UNFENCED] = true,  [PLACEMENT_TOO_FEW] = true,
+	};
+	return holds[reason];
 }
 
 struct blocker {
