@@ -137,7 +137,7 @@ static void announce_add_outages(struct action_note *note, const struct interrup
 				 size_t count, struct arena *arena)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (outages[i].lasts || outages[i].is_unbounded)
+		if (!interruption_is_bounded(&outages[i]))
 			continue;
 		announce_add(&note->services, "", outages[i].service, arena);
 		note->most_ms = MAX(note->most_ms, outages[i].span.most_ms);
@@ -240,8 +240,7 @@ struct announcement *announce_new(const struct announce_options *options)
 		return NULL;
 	struct announcement *a = xcalloc(1, sizeof(*a));
 	struct arena *arena = arena_new();
-	const bool is_of_node =
-		plan->target != NULL && cluster_node_find(cluster, plan->target) != NULL;
+	const bool is_of_node = cluster_node_find(cluster, plan->target) != NULL;
 	a->io = options->io;
 	a->engine = options->engine;
 	a->arena = arena;

@@ -19,6 +19,7 @@
 #include "base/io/io.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "base/xml/edit.h"
@@ -165,7 +166,7 @@ static void lease_swap(struct lease *lease, const char *expected, bool hold, lea
 {
 	char xpath[640] = "/cib/status";
 	char element[512] = "--xml-text=<status " CIB_LOCK_ATTRIBUTE "=\"\"/>";
-	if (expected != NULL && expected[0] == '\0')
+	if (same_text(expected, ""))
 		snprintf(xpath, sizeof(xpath), "/cib/status[not(string(@" CIB_LOCK_ATTRIBUTE "))]");
 	else if (expected != NULL)
 		snprintf(xpath, sizeof(xpath),

@@ -119,5 +119,5 @@ const char *look_text(const struct look *look, size_t *len)
 
 const char *look_error(const struct look *look)
 {
-	return look->error[0] == '\0' ? NULL : look->error;
+	return text_if_empty(look->error, NULL);
 }

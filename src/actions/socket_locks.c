@@ -19,6 +19,7 @@
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
@@ -299,7 +300,7 @@ static void socket_locks_take_next(void *user)
 	struct error err;
 	if (locks->next == locks->items.count) {
 		const char *failure = locks->node_failure.text;
-		locks->attempted(locks->user, LOCK_TAKEN, failure[0] == '\0' ? NULL : failure);
+		locks->attempted(locks->user, LOCK_TAKEN, text_if_empty(failure, NULL));
 		return;
 	}
 	struct socket_lock *lock = socket_locks_current(locks);

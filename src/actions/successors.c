@@ -19,7 +19,7 @@
 static const struct snapshot_source *successors_find_source(const struct cluster *c,
 							    const char *name)
 {
-	const struct cluster_node *node = name == NULL ? NULL : cluster_node_find(c, name);
+	const struct cluster_node *node = cluster_node_find(c, name);
 	const struct snapshot_source *found = NULL;
 	for (size_t i = 0; node != NULL && i < c->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &c->snapshot->sources[i];

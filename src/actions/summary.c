@@ -358,10 +358,10 @@ static const char *summary_calm(const struct plan *plan, const struct preview *p
 	/* A unit that is resumed or started was not serving. */
 	if (restart != NULL && plan->command != NULL && plan->command->fixes)
 		return "nothing stops or moves";
-	return preview->changes.count + preview->fencing.count > 0 ? "no running resource stops"
-	       : restart != NULL                                   ? restart
-	       : plan->unseen ? "nothing is expected to start, stop or move"
-			      : "nothing starts, stops or moves";
+	if (preview->changes.count + preview->fencing.count > 0)
+		return "no running resource stops";
+	return text_or(restart, plan->unseen ? "nothing is expected to start, stop or move"
+					     : "nothing starts, stops or moves");
 }
 
 /* Returns the opening words of a verdict without a lasting outage. `meant`: the action asks for a stop. */
@@ -451,8 +451,8 @@ const char *summary_downtime(const struct plan *plan, const struct preview *prev
 	const size_t total = has_services ? traffic->count : preview->forecast.count;
 	enum severity severity;
 	const char *text = summary_text(plan, preview, &severity);
-	if (!preview->ok || severity == SEVERITY_CRITICAL || total == 0 || first->lasts ||
-	    first->is_unbounded || first->is_uncertain || first->is_partial ||
+	if (!preview->ok || severity == SEVERITY_CRITICAL || total == 0 ||
+	    !interruption_is_bounded(first) || first->is_uncertain || first->is_partial ||
 	    (!has_services && first->leader))
 		return NULL;
 	size_t alike = 0;

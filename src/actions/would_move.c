@@ -13,6 +13,7 @@
 #include "base/error.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
 #include "model/cluster.h"
@@ -106,7 +107,7 @@ static void would_move_tried(void *user, struct preview *preview)
 	else
 		err.text[0] = '\0';
 	preview_free(preview);
-	would_move->options.done(would_move->options.user, err.text[0] == '\0' ? NULL : err.text);
+	would_move->options.done(would_move->options.user, text_if_empty(err.text, NULL));
 }
 
 static void would_move_try_again(void *data)

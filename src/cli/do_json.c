@@ -35,14 +35,14 @@ static void do_json_write_steps(struct emitter *e, const char *key, const struct
 
 static void do_json_write_interruption(struct emitter *e, const struct interruption *item)
 {
-	bool timed = item->known && !item->lasts;
+	bool timed = interruption_is_timed(item);
 	emit_text(e, "service", item->service);
 	emit_truth(e, "leader", tri_of(item->leader));
 	emit_truth(e, "lasts", tri_of(item->lasts));
 	emit_number(e, "least_ms", timed ? item->span.least_ms : -1);
 	emit_number(e, "likely_ms", timed ? item->span.likely_ms : -1);
 	emit_number(e, "most_ms", timed ? item->span.most_ms : -1);
-	emit_number(e, "limit_ms", item->lasts || item->is_unbounded ? -1 : item->span.most_ms);
+	emit_number(e, "limit_ms", interruption_is_bounded(item) ? item->span.most_ms : -1);
 	emit_number(e, "after_ms", item->begin_ms);
 	emit_number(e, "times", item->count);
 }

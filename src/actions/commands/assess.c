@@ -273,7 +273,7 @@ static void assess_resource_maintenance(struct plan *plan, const struct cluster 
 					     lookup_is_within(cluster, change->entity, plan->target)
 						     ? plan->target
 						     : change->entity);
-	} else if (r != NULL && value_true(cib_value(&r->meta, "maintenance"))) {
+	} else if (value_true(cib_meta(r, "maintenance"))) {
 		plan->unseen = true;
 		plan_note_add(plan, UNMONITORED);
 	}

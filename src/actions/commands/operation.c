@@ -82,9 +82,9 @@ static bool operation_select(struct edit *edit, const char *word, const struct s
 		if (!operation_is_selected(op, s))
 			continue;
 		edit->before = op;
-		bytes_printf(&found, "%s%s:%s%s%s", count++ == 0 ? "" : " or ", op->name,
-			     text_or(op->role, ""), op->role == NULL ? "" : ":",
-			     text_or(op->interval, "0s"));
+		count++;
+		bytes_join(&found, " or ", "%s:%s%s%s", op->name, text_or(op->role, ""),
+			   op->role == NULL ? "" : ":", text_or(op->interval, "0s"));
 	}
 	const char *choices = arena_take(arena, &found);
 	return count <= 1 || error_set(err, "%s has %zu %s operations; specify %s", r->id, count,

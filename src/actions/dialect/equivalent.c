@@ -61,7 +61,7 @@ const char *const *equivalent_argv(const struct equivalents *in, const struct st
 	    !equivalent_is_expressible(step))
 		return NULL;
 	const char *id = text_or(step->call.resource, step->change.entity);
-	const struct cib *cib = in->cluster == NULL ? NULL : in->cluster->cib;
+	const struct cib *cib = cluster_cib(in->cluster);
 	const struct shell_step asked = {
 		.arena = arena,
 		.dialect = dialect,

@@ -37,6 +37,18 @@ struct interruption {
 	bool known; /* false: there is no history, and `span.most_ms` is the timeout */
 };
 
+/* Whether it ends by itself, within a time that has a limit. */
+static inline bool interruption_is_bounded(const struct interruption *item)
+{
+	return !item->lasts && !item->is_unbounded;
+}
+
+/* Whether it ends by itself, after a time that can be estimated. */
+static inline bool interruption_is_timed(const struct interruption *item)
+{
+	return item->known && !item->lasts;
+}
+
 struct forecast {
 	const struct interruption *items; /* permanent ones first, then the longest first */
 	size_t count;

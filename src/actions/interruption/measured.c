@@ -80,8 +80,7 @@ static bool measured_serves(const struct pcmk_resource *r, const struct service_
 
 static bool measured_is_online(const struct cluster *cluster, size_t node)
 {
-	const struct pcmk_node *p = cluster->nodes[node].pcmk;
-	return p != NULL && p->online == TRI_TRUE && p->unclean != TRI_TRUE;
+	return pacemaker_node_is_working(cluster->nodes[node].pcmk);
 }
 
 /* Counts the parts that each node has of a service. */
@@ -209,12 +208,11 @@ static int measured_longest_first(const void *a, const void *b)
 static void measured_add_outage(struct measured *w, const char *name, struct downtime outage)
 {
 	struct seen_service *all = w->seen.items;
-	size_t at = 0;
-	while (at < w->seen.count && strcmp(all[at].name, name) != 0)
-		at++;
-	if (at == w->seen.count)
-		VEC_ADD(&w->seen, struct seen_service, .name = arena_strdup(w->arena, name));
-	struct seen_service *seen = (struct seen_service *)w->seen.items + at;
+	struct seen_service *seen = FIND_BY(all, w->seen.count, name, name);
+	if (seen == NULL) {
+		seen = vec_add(&w->seen, sizeof(*seen));
+		seen->name = arena_strdup(w->arena, name);
+	}
 	VEC_PUSH(&seen->outages, struct downtime, outage);
 	seen->outages.count = downtime_merge(seen->outages.items, seen->outages.count);
 	seen->total = (struct span){ 0 };
@@ -457,18 +455,12 @@ static const char *measured_compare(const struct measured *w, const struct clust
 	if (longer)
 		return arena_printf(arena, ", longer than expected (%s)%s",
 				    measured_range(&item->span, arena), reason);
-	if (item->lasts || !item->known)
+	if (!interruption_is_timed(item))
 		return "";
 	if (seen->total.most_ms + FAR_MS < item->span.least_ms)
 		return arena_printf(arena, ", shorter than expected (%s)",
 				    measured_range(&item->span, arena));
 	return arena_printf(arena, " (expected %s)", measured_seconds(item->span.likely_ms, arena));
-}
-
-/* `text` may be NULL. */
-static const char *measured_join(const char *text, const char *part, struct arena *arena)
-{
-	return text == NULL ? part : arena_printf(arena, "%s; %s", text, part);
 }
 
 const char *measured_interrupted(const struct measured *w, const struct forecast *forecast,
@@ -503,20 +495,19 @@ const char *measured_text(const struct measured *w, const struct cluster *cluste
 			arena, "%s %sfor %s%s", seen[i].name, i == 0 ? "was down " : "",
 			measured_seconds(seen[i].total.likely_ms, arena),
 			measured_compare(w, cluster, &seen[i], expected, arena));
-		text = measured_join(text, part, arena);
+		text = arena_join(arena, text, "; ", part);
 	}
 	if (count > NAMED)
 		text = arena_printf(arena, "%s; %zu other%s for no longer", text, count - NAMED,
 				    text_plural((int64_t)(count - NAMED)));
 	const char *gone = measured_interrupted(w, expected->forecast, arena);
 	if (gone != NULL)
-		text = measured_join(text, gone, arena);
+		text = arena_join(arena, text, "; ", gone);
 	if (w->failed == 0)
 		return text;
 	const char *caveat =
 		tcp_services_caveat(tcp_services_find(cluster, HAP_STOT, arena), arena);
-	return measured_join(text,
-			     arena_printf(arena, "%lld request%s failed meanwhile%s",
-					  (long long)w->failed, text_plural(w->failed), caveat),
-			     arena);
+	return arena_join(arena, text, "; ",
+			  arena_printf(arena, "%lld request%s failed meanwhile%s",
+				       (long long)w->failed, text_plural(w->failed), caveat));
 }

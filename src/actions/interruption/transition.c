@@ -155,7 +155,7 @@ static void transition_read_graph(const struct parser *p)
 /* Whether an operation key, "web-ip_monitor_10000", is that of a recurring operation. */
 static bool transition_is_recurring(struct slice key)
 {
-	return key.len < 2 || memcmp(key.s + key.len - 2, "_0", 2) != 0;
+	return !slice_ends(key, "_0");
 }
 
 static void transition_add_action(struct parser *p, int word)

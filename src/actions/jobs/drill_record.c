@@ -48,7 +48,7 @@ static struct drill_record drill_record_read(const char *value, int64_t now_ms)
 	if (value == NULL || !num_i64_bytes(value, digits, 0, now_ms, &record.ms))
 		return (struct drill_record){ .ms = -1 };
 	const char *text = value + digits + strspn(value + digits, " ");
-	record.text = text[0] == '\0' ? NULL : text;
+	record.text = text_if_empty(text, NULL);
 	return record;
 }
 

@@ -139,7 +139,7 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 	for (size_t i = 0; preview->foreseen && i < preview->forecast.count; i++) {
 		const struct interruption *item = &preview->forecast.items[i];
 		/* The tour lacks the later transitions that promote a node after its return. */
-		if (preview == f->tour && item->leader && (item->lasts || item->is_unbounded))
+		if (preview == f->tour && item->leader && !interruption_is_bounded(item))
 			continue;
 		struct sum *sums = f->sums.items;
 		struct sum *sum = FIND_BY(sums, f->sums.count, service, item->service);
@@ -148,7 +148,7 @@ static void job_forecast_add_times(struct job_forecast *f, const struct preview 
 			sum->service = arena_strdup(f->arena, item->service);
 			sum->known = true;
 		}
-		sum->known = sum->known && item->known && !item->lasts;
+		sum->known = sum->known && interruption_is_timed(item);
 		sum->likely_ms += item->span.likely_ms;
 		sum->times += item->count;
 	}

@@ -64,6 +64,13 @@ static const char *restart_find(const struct cluster *cluster, const char *word,
 			  word, nearest);
 }
 
+/* Whether a row is a server of the backend, on a known node. */
+static bool restart_is_target(const struct cluster_proxy *server, const char *backend)
+{
+	return server->row->type == HAP_SERVER && server->node != CLUSTER_NONE &&
+	       strcmp(server->row->proxy, backend) == 0;
+}
+
 /* The nodes with a server of the backend, with blanks between them. */
 static const char *restart_nodes(const struct cluster *cluster, const char *backend,
 				 struct arena *arena)
@@ -71,8 +78,7 @@ static const char *restart_nodes(const struct cluster *cluster, const char *back
 	const char *nodes = "";
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
-		if (server->row->type != HAP_SERVER || server->node == CLUSTER_NONE ||
-		    strcmp(server->row->proxy, backend) != 0)
+		if (!restart_is_target(server, backend))
 			continue;
 		const char *name = cluster->nodes[server->node].name;
 		if (!text_has_word(nodes, name))
@@ -88,8 +94,7 @@ static bool restart_check_names(const struct cluster *cluster, const char *backe
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
 		const char *name = server->row->name;
-		if (server->row->type != HAP_SERVER || server->node == CLUSTER_NONE ||
-		    strcmp(server->row->proxy, backend) != 0)
+		if (!restart_is_target(server, backend))
 			continue;
 		const char *node = cluster->nodes[server->node].name;
 		if (strcmp(name, node) != 0 && text_has_word(nodes, name))
@@ -108,8 +113,7 @@ static bool restart_check(const struct cluster *cluster, const char *backend, co
 {
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct cluster_proxy *server = &cluster->proxies[i];
-		if (server->row->type != HAP_SERVER || server->node == CLUSTER_NONE ||
-		    strcmp(server->row->proxy, backend) != 0 ||
+		if (!restart_is_target(server, backend) ||
 		    !text_has_word(nodes, cluster->nodes[server->node].name))
 			continue;
 		if (server_is_read_only(cluster, server))

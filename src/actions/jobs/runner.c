@@ -106,8 +106,7 @@ static void runner_work_require(struct job_run *run)
 	if (verdict.holds == TRI_TRUE)
 		stage_next(run);
 	else if (stage_is_late(run, stage->limit_ms > 0 ? stage->limit_ms : SETTLE_MS))
-		stage_stop(run, "%s",
-			   verdict.why[0] == '\0' ? "cluster status is unavailable" : verdict.why);
+		stage_stop(run, "%s", text_if_empty(verdict.why, "cluster status is unavailable"));
 	else
 		stage_report_wait(run, verdict.why);
 }
@@ -318,10 +317,16 @@ static void runner_tick(void *data)
 		runner_work(run);
 }
 
+/* Whether the command of a stage has begun, and is not over. */
+static bool runner_has_task(const struct job_run *run)
+{
+	return run->task != NULL && !run->task_over;
+}
+
 /* Ends the run from outside; a running command ends before its next step. */
 static void runner_interrupt(struct job_run *run, enum job_outcome outcome, const char *why)
 {
-	bool running = run->task != NULL && !run->task_over && run->task->stage == TASK_RUNNING;
+	bool running = runner_has_task(run) && run->task->stage == TASK_RUNNING;
 	if (run->at == AT_ENDING || run->at == AT_OVER || run->ended_by != NULL)
 		return;
 	if (!running) {
@@ -352,7 +357,7 @@ void job_run_update(struct job_run *run)
 	const struct cluster *cluster = engine_cluster(run->options.engine);
 	if (run->at == AT_OVER || cluster == NULL)
 		return;
-	if (run->task != NULL && !run->task_over)
+	if (runner_has_task(run))
 		task_update(run->task);
 	const char *taken = runner_taken(run);
 	if (taken != NULL && runner_write_has_spread(run, cluster->snapshot->cib->begun_mono_ms))
@@ -378,7 +383,7 @@ void job_run_answer(struct job_run *run, bool yes)
 	run->at = AT_WORK;
 	if (!yes) {
 		stage_stop(run, "not confirmed");
-	} else if (run->task != NULL && !run->task_over) {
+	} else if (runner_has_task(run)) {
 		struct error err;
 		run->at = AT_TASK;
 		/* Much may have changed since the question: if the command is no longer possible, the stage begins anew. */

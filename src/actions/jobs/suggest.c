@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "base/name_list.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 #define FILLERS \
@@ -97,7 +98,7 @@ static unsigned suggest_proxy_kinds(const struct cluster *cluster, const char *w
 			if (row->name[0] == word[0] && (kinds & KIND(ARGUMENT_SERVER)) == 0 &&
 			    strcmp(row->name, word) == 0)
 				kinds |= KIND(ARGUMENT_SERVER);
-		} else if (strncmp(row->proxy, word, len) != 0 || row->proxy[len] != '\0') {
+		} else if (!slice_is((struct slice){ word, len }, row->proxy)) {
 			continue;
 		} else if (server == NULL) {
 			kinds |= row->type == HAP_BACKEND ? KIND_BACKEND : KIND(ARGUMENT_FRONTEND);

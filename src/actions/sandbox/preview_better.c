@@ -230,7 +230,7 @@ static void preview_better_switch_first(struct preview *preview, const struct fo
 	const struct interruption *slow = preview->forecast.items;
 	struct forecast_input quick = *input;
 	struct forecast forecast = { 0 };
-	if (preview->forecast.count == 0 || !slow->leader || slow->lasts || !slow->known)
+	if (preview->forecast.count == 0 || !slow->leader || !interruption_is_timed(slow))
 		return;
 	const char *node = preview_better_find_promotion(input, slow->service);
 	const struct transition **transitions =
@@ -315,7 +315,7 @@ static int64_t preview_better_length_ms(const struct interruption *item)
 {
 	if (item == NULL)
 		return 0;
-	if (item->lasts || item->is_unbounded)
+	if (!interruption_is_bounded(item))
 		return INT32_MAX;
 	return item->known ? item->span.likely_ms : item->span.most_ms;
 }

@@ -181,7 +181,7 @@ static bool preview_predict_check(const struct interruption *items, size_t count
 {
 	char text[256];
 	for (size_t i = 0; i < count; i++) {
-		if (items[i].lasts || !items[i].known || items[i].span.most_ms > limit_ms)
+		if (!interruption_is_timed(&items[i]) || items[i].span.most_ms > limit_ms)
 			return error_set(err, "%s",
 					 interruption_text(&items[i], text, sizeof(text)));
 	}

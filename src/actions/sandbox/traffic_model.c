@@ -303,8 +303,7 @@ bool traffic_model_refuses(const struct traffic_model *w, const char *host, cons
 {
 	const struct link_host *known = links_find_host(w->cluster, host);
 	const struct link_listener *listener = links_find_listener(known, address, port);
-	return known != NULL && known->facts != NULL && known->facts->has_all_sockets &&
-	       (listener == NULL || links_is_missing(listener));
+	return links_has_all_sockets(known) && (listener == NULL || links_is_missing(listener));
 }
 
 bool traffic_model_is_alive(const struct traffic_model *w, const struct modeled_server *server,
@@ -410,7 +409,7 @@ int8_t traffic_model_has_haproxy(const struct traffic_model *w, const char *host
 	}
 	if (c->balancer_count > 0)
 		return TRI_FALSE;
-	if (known == NULL || known->facts == NULL || !known->facts->has_all_sockets)
+	if (!links_has_all_sockets(known))
 		return TRI_UNKNOWN;
 	return tri_of(w->runs_haproxy[known - c->links->hosts]);
 }
