@@ -5,7 +5,6 @@
 
 #include "history/archives/intake.h"
 
-#include <ctype.h>
 #include <fnmatch.h>
 #include <string.h>
 #include <sys/param.h>
@@ -15,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/decode.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/xml/found.h"
 #include "history/archives/pasted.h"
@@ -182,9 +182,7 @@ static void intake_add_status(struct intake *intake, const struct intake_file *f
 		{ "<crm_mon", "</crm_mon>" },
 	};
 	xml_found_keep_last(text, 0);
-	size_t len = text->len;
-	while (len > 0 && isspace((unsigned char)text->data[len - 1]))
-		len--;
+	const size_t len = slice_trim_right(slice_of_bytes(text), SLICE_WHITESPACE).len;
 	for (size_t i = 0; i < ARRAY_SIZE(roots); i++) {
 		size_t end = strlen(roots[i][1]);
 		if (text_has_prefix(text->data, roots[i][0]) && len > end &&

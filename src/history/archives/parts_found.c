@@ -17,6 +17,7 @@
 #include "base/clock.h"
 #include "base/files/decode.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/xml/found.h"
 #include "base/xml/reader.h"
@@ -102,7 +103,7 @@ static const char tailed[] = ".tailed";
 static bool part_is_inner(const char *name, size_t len)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(inner); i++) {
-		if (strlen(inner[i]) == len && memcmp(inner[i], name, len) == 0)
+		if (slice_is((struct slice){ name, len }, inner[i]))
 			return true;
 	}
 	return false;

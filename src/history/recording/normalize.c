@@ -9,6 +9,7 @@
 
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "history/recording/cib.h"
 #include "history/recording/haproxy_state.h"
@@ -25,8 +26,7 @@ const char *recording_split_label(const char *label, enum recording_form *form)
 {
 	const size_t len = strcspn(label, " ");
 	for (*form = 0; *form < RECORDING_FORM_COUNT; (*form)++) {
-		const char *word = recording_form_word(*form);
-		if (strlen(word) == len && memcmp(word, label, len) == 0)
+		if (slice_is((struct slice){ label, len }, recording_form_word(*form)))
 			break;
 	}
 	return label[len] == '\0' ? NULL : label + len + 1;

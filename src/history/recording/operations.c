@@ -50,7 +50,7 @@ static void operations_put(const struct xml_operation *at, struct bytes *out)
 		xml_edit_get(operation, "last-rc-change"),
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (words[i] == NULL || words[i][0] == '\0' || strpbrk(words[i], " \n") != NULL)
+		if (text_is_empty(words[i]) || strpbrk(words[i], " \n") != NULL)
 			return;
 	}
 	bytes_printf(out, "%s %s %s%s%s:%s %s %s %s %s %s\n", words[0], words[1], words[2],

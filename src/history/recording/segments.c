@@ -198,7 +198,7 @@ static bool segments_is_unlinked(const struct segments *segments, int fd, const 
 	snprintf(path, sizeof(path), "%s/%s", segments->dir, name);
 	if (stat(path, &named) == -1 || fstat(fd, &opened) == -1)
 		return errno == ENOENT || errno == ENOTDIR || errno == ESTALE;
-	return opened.st_dev != named.st_dev || opened.st_ino != named.st_ino;
+	return !same_file(&opened, &named);
 }
 
 bool segments_is_removed(const struct segments *segments)

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -266,20 +267,12 @@ static bool stream_on_note(struct stream *stream, const struct record *record, c
 
 static bool stream_is_needed(const struct record *record)
 {
-	switch (record->kind) {
-	case RECORD_BEGIN:
-	case RECORD_SOURCE:
-	case RECORD_DOCUMENT:
-	case RECORD_CLOCK:
-	case RECORD_LOST:
-	case RECORD_BACK:
-	case RECORD_END:
-	case RECORD_NOW: return true;
-	case RECORD_GAP:
-	case RECORD_MARK:
-	case RECORD_NUMBERS: break;
-	}
-	return false;
+	static const bool is_needed[] = {
+		[RECORD_BEGIN] = true, [RECORD_SOURCE] = true, [RECORD_DOCUMENT] = true,
+		[RECORD_CLOCK] = true, [RECORD_LOST] = true,   [RECORD_BACK] = true,
+		[RECORD_END] = true,   [RECORD_NOW] = true,
+	};
+	return record->kind < ARRAY_SIZE(is_needed) && is_needed[record->kind];
 }
 
 /* A record of the server itself has no number. */

@@ -393,7 +393,7 @@ static void event_group_add_fencing(struct event_group *s)
 		failed += e->kind == TIMELINE_FENCING_FAILED;
 	if (failed > 0)
 		event_group_add_clause(s, "fencing failed %zu time%s", failed,
-				       failed == 1 ? "" : "s");
+				       text_plural((int64_t)failed));
 	if (e == NULL)
 		return;
 	if (same_text(e->node, s->root->node))

@@ -203,8 +203,9 @@ const char *reported_author(struct reported *reported, const char *user, const c
 {
 	if (user == NULL)
 		return "";
-	return arena_printf(reported->arena, "%s%s%s%s%s", user, client == NULL ? "" : ", ",
-			    text_or(client, ""), origin == NULL ? "" : " on ", text_or(origin, ""));
+	return arena_printf(reported->arena, "%s%s%s", user,
+			    arena_prefixed(reported->arena, ", ", client),
+			    arena_prefixed(reported->arena, " on ", origin));
 }
 
 const char *reported_with_author(struct arena *arena, const char *change, const char *author)
