@@ -5,6 +5,7 @@
 
 #include <stddef.h>
 
+#include "base/text.h"
 #include "model/cib.h"
 #include "model/corosync.h"
 #include "model/snapshot.h"
@@ -17,5 +18,5 @@ static inline const char *collector_cluster_name(const struct section *section)
 		name = section->data.corosync->cluster_name;
 	else if (section != NULL && section->kind == SECTION_CIB)
 		name = cib_value(&section->data.cib->properties, "cluster-name");
-	return name == NULL || name[0] == '\0' ? NULL : name;
+	return text_if_empty(name, NULL);
 }

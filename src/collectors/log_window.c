@@ -15,6 +15,7 @@
 #include "base/num.h"
 #include "base/same.h"
 #include "base/secret.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "collectors/ask.h"
@@ -186,12 +187,9 @@ static bool log_window_feed(void *user, const char *data, size_t len, UNUSED str
 static bool log_window_is_refused(const struct outcome *outcome)
 {
 	static const char *const words[] = { "insufficient permissions", "not seeing messages",
-					     "No journal files", "Permission denied" };
-	for (size_t i = 0; i < ARRAY_SIZE(words); i++) {
-		if (strstr(outcome->stderr_text, words[i]) != NULL)
-			return true;
-	}
-	return outcome->exit_status == 127;
+					     "No journal files", "Permission denied", NULL };
+	return slice_has_one_of(slice_of(outcome->stderr_text), words) ||
+	       outcome->exit_status == 127;
 }
 
 /* Whether a line is from one of Pacemaker's programs, under any of their names, or from an agent. */
@@ -199,12 +197,9 @@ static bool log_window_is_of_pacemaker(const char *line)
 {
 	static const char *const programs[] = { " pacemaker-", " pacemakerd[", " crmd[",
 						" lrmd[",      " pengine[",    " attrd[",
-						" cib[",       " stonith-ng[", ")[" };
-	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
-		if (strstr(line, programs[i]) != NULL)
-			return true;
-	}
-	return false;
+						" cib[",       " stonith-ng[", ")[",
+						NULL };
+	return slice_has_one_of(slice_of(line), programs);
 }
 
 /* The part of the answers that is used: lines that end from `from` to `to`. */

@@ -60,9 +60,11 @@ static bool settings_on_option(void *user, enum option_id id, const char *value,
 	struct command_line *line = user;
 	value = settings_expand(id, value, line->arena);
 	/* Repeated options with lists are joined. */
-	bool list = id == OPT_ONLY || id == OPT_IGNORE || id == OPT_WARNING || id == OPT_CRITICAL ||
-		    id == OPT_HOST;
-	if (list && line->values[id] != NULL)
+	static const bool is_list[OPTION_COUNT] = {
+		[OPT_ONLY] = true,     [OPT_IGNORE] = true, [OPT_WARNING] = true,
+		[OPT_CRITICAL] = true, [OPT_HOST] = true,
+	};
+	if (is_list[id] && line->values[id] != NULL)
 		value = arena_printf(line->arena, "%s,%s", line->values[id], value);
 	line->values[id] = value;
 	if (id == OPT_HAPROXY)

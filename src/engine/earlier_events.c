@@ -27,6 +27,7 @@
 #include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "config/cluster.h"
 #include "diagnosis/changes/events.h"
@@ -436,8 +437,7 @@ static void earlier_events_add_sources(const struct source *pacemaker,
 	for (size_t i = 0; i < cluster->haproxy_count; i++) {
 		const struct source *source = &cluster->haproxy[i];
 		if ((source->kind == SOURCE_AUTO && !source->uses_host_discovery) ||
-		    source->kind == SOURCE_UNIX || source->kind == SOURCE_TCP ||
-		    source->kind == SOURCE_SSH)
+		    ask_is_socket(source))
 			*hosts++ = arena_printf(arena, "--haproxy=%s", source->spec);
 	}
 	if (hosts == argv + 1)

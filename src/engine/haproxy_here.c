@@ -5,7 +5,6 @@
 
 #include "engine/haproxy_here.h"
 
-#include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <limits.h>
@@ -21,6 +20,7 @@
 #include "base/files/process_names.h"
 #include "base/files/same_file.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/network/daemon_use.h"
@@ -583,9 +583,7 @@ static const char *haproxy_here_final_name(struct arena *arena, const char *path
 {
 	size_t len = strlen(path);
 	size_t end = len > 4 && strcmp(path + len - 4, ".tmp") == 0 ? len - 4 : len;
-	size_t at = end;
-	while (at > 0 && isdigit((unsigned char)path[at - 1]))
-		at--;
+	size_t at = slice_trim_right((struct slice){ path, end }, "0123456789").len;
 	bool given = end < len && at < end && at > 0 && path[at - 1] == '.';
 	*binder = given ? arena_strndup(arena, path + at, end - at) : NULL;
 	return arena_strndup(arena, path, given ? at - 1 : len);

@@ -230,7 +230,7 @@ struct snapshot_source poller_source(const struct poller *poller)
 		.barrier = poller_published_barrier(poller),
 		.log = poller->source.log,
 		.section_kind = poller->source.section,
-		.section = poller->section == NULL ? NULL : section_ref(poller->section),
+		.section = section_ref(poller->section),
 		.status = poller_published_status(poller),
 		.is_live = source_is_live(&poller->source),
 	};

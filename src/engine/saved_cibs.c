@@ -176,7 +176,7 @@ static void saved_cibs_on_listing(void *user, const struct outcome *outcome)
 bool saved_cibs_may_help(const struct source *pacemaker, const struct cib *cib)
 {
 	int64_t written_ms;
-	return (pacemaker->kind == SOURCE_LOCAL || pacemaker->kind == SOURCE_SSH) && cib != NULL &&
+	return source_is_live(pacemaker) && cib != NULL &&
 	       clock_parse(cib->last_written.text, &zone_utc, &written_ms) &&
 	       clock_wall_ms() - written_ms < RECENT_MS + ZONES_MS;
 }
