@@ -113,7 +113,7 @@ static bool review_haproxy_belongs(const struct daemon_files *daemon, const stru
 		return true;
 	const bool has_settings = daemon->has_global || daemon->has_defaults;
 	const bool are_complete = has_settings && daemon->has_binds &&
-				  (model->has_global || model->has_defaults) && model->has_binds;
+				  !haproxy_model_is_fragment(model) && model->has_binds;
 	const bool are_main = daemon->has_global && daemon->has_defaults && model->has_global &&
 			      model->has_defaults;
 	return !are_complete && !are_main && !review_haproxy_repeats_a_name(daemon, model);
@@ -126,8 +126,8 @@ static void review_haproxy_join(struct daemon_files *daemon, const struct piece 
 	const bool is_in_order =
 		daemon->first->origin == PIECE_MAIN || piece->origin == PIECE_LOADED;
 	VEC_PUSH(&daemon->confs, struct review_conf, *piece->conf);
-	if (!daemon->has_global && !daemon->has_defaults &&
-	    (model->has_global || model->has_defaults) && !is_in_order) {
+	if (!daemon->has_global && !daemon->has_defaults && !haproxy_model_is_fragment(model) &&
+	    !is_in_order) {
 		struct review_conf *confs = daemon->confs.items;
 		memmove(confs + 1, confs, (daemon->confs.count - 1) * sizeof(*confs));
 		confs[0] = *piece->conf;

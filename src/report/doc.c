@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "base/short_names.h"
 #include "base/text.h"
 #include "base/zone.h"
@@ -220,7 +221,7 @@ static void report_doc_mark_line(FILE *out, const struct part *part,
 				 const struct report_doc_line *line, bool is_first)
 {
 	char time[32];
-	if (line->label != NULL && line->label[0] == '\0' && !is_first)
+	if (same_text(line->label, "") && !is_first)
 		fputs("  \n  ", out);
 	else
 		fprintf(out, "%s%s- ", is_first ? "" : "\n", line->follows ? "  " : "");

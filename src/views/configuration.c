@@ -25,8 +25,7 @@ struct configured {
 void view_configuration_add(struct page *page, const struct cluster *cluster,
 			    const struct listing_line *line)
 {
-	size_t resource = line->resource == NULL ? CLUSTER_NONE
-						 : cluster_resource_first(cluster, line->resource);
+	size_t resource = cluster_resource_first(cluster, line->resource);
 	if (line->has_gap)
 		page_gap(page);
 	page_quote(page, ROLE_DIM, line->indent, line->label,

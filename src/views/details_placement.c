@@ -235,28 +235,24 @@ static const char *details_placement_choice(struct details *d, size_t unit,
 /* Why Pacemaker takes a resource off the node that it runs on; NULL if it can stay. */
 static const char *details_placement_eviction(struct details *d, size_t unit, const char *node)
 {
+	static const bool evicts[PLACEMENT_REASON_COUNT] = {
+		[PLACEMENT_STOP_ALL] = true,  [PLACEMENT_NO_TICKET] = true,
+		[PLACEMENT_BANNED] = true,    [PLACEMENT_NOT_LET] = true,
+		[PLACEMENT_FAILED] = true,    [PLACEMENT_APART] = true,
+		[PLACEMENT_FOLLOWS] = true,   [PLACEMENT_SHUTDOWN] = true,
+		[PLACEMENT_STANDBY] = true,   [PLACEMENT_STANDBY_ON_FAIL] = true,
+		[PLACEMENT_UNHEALTHY] = true,
+	};
 	char text[SCRATCH_SIZE];
 	const size_t n = map_get(&d->cluster->names, node);
 	const struct placement_verdict verdict =
 		placement_judge(d->cluster, unit, n, PLACEMENT_RUNNING);
-	switch (verdict.reason) {
-	case PLACEMENT_TARGET_ROLE:
+	if (verdict.reason == PLACEMENT_TARGET_ROLE)
 		return "It is still running, but is disabled (target-role=Stopped).";
-	case PLACEMENT_STOP_ALL:
-	case PLACEMENT_NO_TICKET:
-	case PLACEMENT_BANNED:
-	case PLACEMENT_NOT_LET:
-	case PLACEMENT_FAILED:
-	case PLACEMENT_APART:
-	case PLACEMENT_FOLLOWS:
-	case PLACEMENT_SHUTDOWN:
-	case PLACEMENT_STANDBY:
-	case PLACEMENT_STANDBY_ON_FAIL:
-	case PLACEMENT_UNHEALTHY:
-		return arena_printf(d->arena, "It is still running here, although %s %s.", node,
-				    placement_describe(&verdict, text, sizeof(text)));
-	default: return NULL;
-	}
+	if (!evicts[verdict.reason])
+		return NULL;
+	return arena_printf(d->arena, "It is still running here, although %s %s.", node,
+			    placement_describe(&verdict, text, sizeof(text)));
 }
 
 static const char *details_placement_single(struct details *d, size_t unit,
@@ -458,7 +454,7 @@ void details_placement_answers(struct details *d, size_t index)
 		return;
 	while (d->cluster->resources[unit].pcmk->parent >= 0)
 		unit = (size_t)d->cluster->resources[unit].pcmk->parent;
-	if (r->cib != NULL && cib_is_fencing(r->cib))
+	if (cib_is_fencing(r->cib))
 		details_placement_add_targets(d, r->cib);
 	if (!details_placement_add_inactive(d, index, unit))
 		details_placement_add_running(d, index, unit);

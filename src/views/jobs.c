@@ -99,9 +99,8 @@ static void jobs_add_choices(struct page *page, const struct cluster *cluster, s
 		if (job->recovery != NULL)
 			continue;
 		jobs_add_choice(page,
-				arena_printf(arena, "holter job %s%s%s", job->name,
-					     job->usage == NULL ? "" : " ",
-					     text_or(job->usage, "")),
+				arena_printf(arena, "holter job %s%s", job->name,
+					     arena_prefixed(arena, " ", job->usage)),
 				job->help);
 	}
 	jobs_add_choice(page, "holter job check",

@@ -65,8 +65,8 @@ static bool overview_card_add_title(struct page *page, const struct overview_car
 		text_width(text) <= room || (!page->cut && text_width(text) > page->width - indent);
 	page_pair(page, role_of_sign(mark), indent - 2, mark_glyph(mark, card->ascii),
 		  card->title_role, indent,
-		  arena_printf(arena, "%s%s%s%s%s", text, has_age ? age : "", follow,
-			       known == NULL ? "" : " · ", text_or(known, "")));
+		  arena_printf(arena, "%s%s%s%s", text, has_age ? age : "", follow,
+			       arena_prefixed(arena, " · ", known)));
 	arena_free(arena);
 	return is_whole;
 }

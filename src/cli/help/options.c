@@ -54,14 +54,16 @@ void help_print_option(enum option_id id)
 
 enum help_group help_group_of(const char *subcommand, enum option_id id)
 {
+	static const bool of_cluster[OPTION_COUNT] = {
+		[OPT_CLUSTER] = true,     [OPT_FILTER] = true,         [OPT_GROUP_BY] = true,
+		[OPT_SEND_READER] = true, [OPT_DATABASE_LOGIN] = true,
+	};
 	const struct option_row *row = option_row(id);
 	if (text_is_choice(help_common_options_of(subcommand), row->name))
 		return HELP_COMMON;
 	if (row->commands == FOR_ALL || id == OPT_TIMEOUT || id == OPT_ASCII)
 		return HELP_GENERAL;
-	if (row->type == OPTION_SOURCE || row->commands == FOR_FOLLOWING || id == OPT_CLUSTER ||
-	    id == OPT_FILTER || id == OPT_GROUP_BY || id == OPT_SEND_READER ||
-	    id == OPT_DATABASE_LOGIN)
+	if (row->type == OPTION_SOURCE || row->commands == FOR_FOLLOWING || of_cluster[id])
 		return HELP_CLUSTER;
 	return HELP_OWN;
 }

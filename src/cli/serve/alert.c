@@ -126,11 +126,6 @@ void alert_add_services(struct alert *alert, struct names services, int64_t now_
 	map_done(&known);
 }
 
-static enum reason_kind alert_reason_kind(const struct problem *cause)
-{
-	return cause->reason == NULL ? REASON_UNKNOWN : cause->reason->kind;
-}
-
 /* Files store these, so they are made of fixed words. */
 static uint32_t alert_hash_topic(const struct problem *cause, enum reason_kind reason,
 				 const struct remedy_step *step)
@@ -168,13 +163,14 @@ void alert_add_topic(struct alert *alert, const struct problem *cause,
 {
 	/* The next time, its reason may not be known yet. */
 	alert_add_topic_hash(alert, alert_hash_topic(cause, REASON_UNKNOWN, step));
-	alert_add_topic_hash(alert, alert_hash_topic(cause, alert_reason_kind(cause), step));
+	alert_add_topic_hash(alert, alert_hash_topic(cause, reason_kind_of(cause->reason), step));
 }
 
 bool alert_has_topic(const struct alert *alert, const struct problem *cause,
 		     const struct remedy_step *step)
 {
-	return alert_has_topic_hash(alert, alert_hash_topic(cause, alert_reason_kind(cause), step));
+	return alert_has_topic_hash(alert,
+				    alert_hash_topic(cause, reason_kind_of(cause->reason), step));
 }
 
 /* Tries two keys, each of which may be NULL. */

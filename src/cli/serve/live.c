@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/bytes.h"
+#include "base/slice.h"
 
 /* Without scripts, the browser reloads the whole page. */
 #define SCRIPT \
@@ -37,9 +38,9 @@ void live_page(const char *html, size_t len, const char *nonce, struct bytes *ou
 		const char *close = memchr(at, '>', left);
 		if (close == NULL)
 			break;
-		if (left >= strlen(OWN_POLICY) && memcmp(at, OWN_POLICY, strlen(OWN_POLICY)) == 0)
+		if (slice_begins(slice_between(at, end), OWN_POLICY))
 			;
-		else if (left >= strlen(STYLE) && memcmp(at, STYLE, strlen(STYLE)) == 0)
+		else if (slice_begins(slice_between(at, end), STYLE))
 			bytes_printf(out, "<style nonce=\"%s\">", nonce);
 		else
 			bytes_append(out, at, (size_t)(close + 1 - at));

@@ -433,7 +433,7 @@ static server_result server_answer(struct server *server, struct MHD_Connection 
 	if (status == MHD_HTTP_OK &&
 	    access_accepts_gzip(server_header(server, connection, "Accept-Encoding")))
 		page = body_packed(page);
-	if (status == MHD_HTTP_OK && known != NULL && strstr(known, page->tag) != NULL)
+	if (status == MHD_HTTP_OK && text_contains(known, page->tag))
 		status = MHD_HTTP_NOT_MODIFIED;
 	return server_send_page(server, connection, status, page, "Vary",
 				"Accept, Accept-Encoding");

@@ -42,8 +42,8 @@ static const char *cause_letters_behind(const struct item *item, const struct st
 					struct arena *arena)
 {
 	const char *backend = item->cause->about.proxy;
-	if (item->severity < SEVERITY_CRITICAL || backend == NULL || subject->name == NULL ||
-	    same_text(subject->name, backend) || subject->verb != VERB_IS ||
+	if (item->severity < SEVERITY_CRITICAL || backend == NULL ||
+	    same_or_any(subject->name, backend) || subject->verb != VERB_IS ||
 	    subject->state == NULL || subject->all > 0 || subject->also.count > 0)
 		return NULL;
 	return arena_printf(arena, "%s %s", subject->name, subject->state);

@@ -91,7 +91,7 @@ static const char *author_changed_name(const struct world_cluster *wc, const str
 	const char *option = problem_rule_of(p->id)->option;
 	if (option == NULL || p->about.kind == ENTITY_CLUSTER)
 		return option;
-	const struct cib *cib = wc->cluster == NULL ? NULL : wc->cluster->cib;
+	const struct cib *cib = cluster_cib(wc->cluster);
 	const struct cib_resource *r = cib_resource_find(cib, p->about.name);
 	for (size_t i = 0; r != NULL && i < r->meta.count; i++) {
 		const struct cib_pair *meta = &r->meta.items[i];
@@ -112,9 +112,9 @@ static const char *author_of_last_change(const struct world_cluster *wc, struct 
 	const char *tool = p->summary.change_client;
 	const char *node = p->summary.change_origin;
 	stamp_words(&p->summary.last_change, wc->cluster->snapshot->wall_ms, when, sizeof(when));
-	return arena_printf(arena, "possibly %s (last change%s%s%s%s%s%s)", user,
-			    when[0] == '\0' ? "" : " ", when, tool == NULL ? "" : ", ",
-			    text_or(tool, ""), node == NULL ? "" : " on ", text_or(node, ""));
+	return arena_printf(arena, "possibly %s (last change%s%s%s%s)", user,
+			    when[0] == '\0' ? "" : " ", when, arena_prefixed(arena, ", ", tool),
+			    arena_prefixed(arena, " on ", node));
 }
 
 /* Only people who were logged in on HAProxy's host can have sent it a command. */

@@ -56,7 +56,7 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 		const char *impact = item_headline_impact(&head.first, arena);
 		head.subject = sentence_head(&subject, arena);
 		head.age = arena_strdup(arena, AGE_NOTE(head.first.age, now_ms));
-		head.impact = impact == NULL ? "" : arena_printf(arena, "; %s", impact);
+		head.impact = arena_prefixed(arena, "; ", impact);
 		head.text = arena_printf(arena, "%s%s", head.subject, head.impact);
 		head.others = item_counts(wc->problems, &head.first, arena);
 	}

@@ -156,7 +156,7 @@ static void matrix_resources_add_instances(struct matrix_builder *b, size_t top)
 	const enum pcmk_kind kind = c->resources[top].pcmk->kind;
 	const size_t end = resource_end(c, top);
 	size_t missing = 0;
-	if (kind != PCMK_CLONE && kind != PCMK_BUNDLE) {
+	if (!pacemaker_has_instances(kind)) {
 		matrix_resources_add_unit(b, top, end);
 		return;
 	}

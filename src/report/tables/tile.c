@@ -35,7 +35,7 @@ static const char *tile_node_text(const struct world_cluster *wc, const struct c
 {
 	char piece[64];
 	char text[SCRATCH_SIZE] = "";
-	bool unclean = node->pcmk != NULL && node->pcmk->unclean == TRI_TRUE;
+	bool unclean = pacemaker_node_is_unclean(node->pcmk);
 	snprintf(piece, sizeof(piece), "%zu resource%s%s", node->instances,
 		 text_plural(node->instances), unclean && node->instances > 0 ? " unknown" : "");
 	if (node->pcmk != NULL)
