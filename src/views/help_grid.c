@@ -71,17 +71,21 @@ bool help_grid_offers(const struct world *world, enum binding binding)
 
 static enum help_section help_grid_section(enum binding binding)
 {
-	static const enum help_section sections[] = {
-		[BINDING_EVERYWHERE] = HELP_GENERAL, [BINDING_IN_TABLES] = HELP_TABLES,
-		[BINDING_IN_TREES] = HELP_TABLES,    [BINDING_IN_TEXTS] = HELP_GENERAL,
-		[BINDING_IN_VIEWS] = HELP_TABLES,    [BINDING_ON_CLUSTER] = HELP_GENERAL,
-		[BINDING_IN_PAST] = HELP_HISTORY,    [BINDING_MOVES] = HELP_NAVIGATION,
-	};
 	for (size_t i = 0; i < ARRAY_SIZE(common); i++) {
 		if (common[i] == binding)
 			return HELP_COMMON;
 	}
-	return sections[binding_row(binding)->group];
+	switch (binding_row(binding)->group) {
+	case BINDING_MOVES: return HELP_NAVIGATION;
+	case BINDING_IN_PAST: return HELP_HISTORY;
+	case BINDING_IN_TABLES:
+	case BINDING_IN_TREES:
+	case BINDING_IN_VIEWS: return HELP_TABLES;
+	case BINDING_IN_TEXTS:
+	case BINDING_EVERYWHERE:
+	case BINDING_ON_CLUSTER: break;
+	}
+	return HELP_GENERAL;
 }
 
 static void help_grid_put(struct help_grid *grid, enum help_section section, const char *key,

@@ -54,24 +54,6 @@ static void fallback_for_resource(struct remedy_finder *f, const char *name)
 		fallback_manual_step(f, remedy_text(f, "look for %s in Pacemaker's log", name));
 }
 
-/* What the operator does about a subject: "BEFORE NAME AFTER". */
-static const struct fallback_check {
-	const char *before;
-	const char *after;
-} checks[] = {
-	[ENTITY_NODE] = { "check that", " is running, and read its log" },
-	[ENTITY_TICKET] = { "look for", " in the cluster's logs" },
-	[ENTITY_LINK] = { "look for", " in the cluster's logs" },
-	[ENTITY_HAPROXY] = { "look for", " in HAProxy's log" },
-	[ENTITY_CERTIFICATE] = { "look for", " in HAProxy's log" },
-	[ENTITY_FRONTEND] = { "look for", " in HAProxy's log" },
-	[ENTITY_LISTENER] = { "look for", " in HAProxy's log" },
-	[ENTITY_BACKEND] = { "check the servers of", ", and their logs" },
-	[ENTITY_SERVER] = { "check the service behind", ", and its log" },
-	[ENTITY_VIP] = { "look for", " in the logs of its hosts" },
-	[ENTITY_UNIT] = { "look for", " in the logs of its hosts" },
-};
-
 static void fallback_for_subject(struct remedy_finder *f)
 {
 	const struct entity *about = &f->problem->about;
@@ -82,15 +64,41 @@ static void fallback_for_subject(struct remedy_finder *f)
 		if (f->problem->steps.count > 0)
 			return;
 	}
-	if (about->kind == ENTITY_SOURCE)
-		fallback_for_source(f);
-	else if (about->kind == ENTITY_RESOURCE || about->kind == ENTITY_APPLICATION)
-		fallback_for_resource(f, name);
-	else if (about->kind == ENTITY_CLUSTER)
+	switch (about->kind) {
+	case ENTITY_SOURCE: fallback_for_source(f); return;
+	case ENTITY_RESOURCE:
+	case ENTITY_APPLICATION: fallback_for_resource(f, name); return;
+	case ENTITY_SERVER:
+		fallback_manual_step(
+			f, remedy_text(f, "check the service behind %s, and its log", name));
+		return;
+	case ENTITY_BACKEND:
+		fallback_manual_step(
+			f, remedy_text(f, "check the servers of %s, and their logs", name));
+		return;
+	case ENTITY_HAPROXY:
+	case ENTITY_CERTIFICATE:
+	case ENTITY_FRONTEND:
+	case ENTITY_LISTENER:
+		fallback_manual_step(f, remedy_text(f, "look for %s in HAProxy's log", name));
+		return;
+	case ENTITY_VIP:
+	case ENTITY_UNIT:
+		fallback_manual_step(f,
+				     remedy_text(f, "look for %s in the logs of its hosts", name));
+		return;
+	case ENTITY_NODE:
+		fallback_manual_step(
+			f, remedy_text(f, "check that %s is running, and read its log", name));
+		return;
+	case ENTITY_LINK:
+	case ENTITY_TICKET:
+		fallback_manual_step(f, remedy_text(f, "look for %s in the cluster's logs", name));
+		return;
+	case ENTITY_CLUSTER:
 		fallback_manual_step(f, "read the logs of Pacemaker and corosync");
-	else
-		fallback_manual_step(f, remedy_text(f, "%s %s%s", checks[about->kind].before, name,
-						    checks[about->kind].after));
+		return;
+	}
 }
 
 void remedy_put_fallback(struct remedy_finder *f)

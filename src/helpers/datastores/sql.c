@@ -25,20 +25,17 @@ enum sql_outcome sql_judge_connect_error(int error)
 
 enum datastore_access sql_to_access(enum sql_outcome outcome)
 {
-	static const enum datastore_access accesses[] = {
-		[SQL_OK] = DATASTORE_CHECKED,
-		[SQL_NO_RESPONSE] = DATASTORE_NO_RESPONSE,
-		[SQL_NOT_READY] = DATASTORE_NOT_ASKED,
-		[SQL_FULL] = DATASTORE_PARTLY_CHECKED,
-		[SQL_DENIED] = DATASTORE_LOGIN_DENIED,
-		[SQL_INTERRUPTED] = DATASTORE_NO_RESPONSE,
-		[SQL_REFUSED] = DATASTORE_LOGIN_DENIED,
-		[SQL_NO_DATABASE] = DATASTORE_LOGIN_DENIED,
-		[SQL_NEEDS_PASSWORD] = DATASTORE_UNSUPPORTED,
-		[SQL_ENCRYPTED] = DATASTORE_UNSUPPORTED,
-		[SQL_UNSUPPORTED] = DATASTORE_UNSUPPORTED,
-	};
-	return accesses[outcome];
+	switch (outcome) {
+	case SQL_OK: return DATASTORE_CHECKED;
+	case SQL_DENIED:
+	case SQL_REFUSED:
+	case SQL_NO_DATABASE: return DATASTORE_LOGIN_DENIED;
+	case SQL_INTERRUPTED:
+	case SQL_NO_RESPONSE: return DATASTORE_NO_RESPONSE;
+	case SQL_NOT_READY: return DATASTORE_NOT_ASKED;
+	case SQL_FULL: return DATASTORE_PARTLY_CHECKED;
+	default: return DATASTORE_UNSUPPORTED;
+	}
 }
 
 size_t sql_count_rows(const struct sql_table *table)
