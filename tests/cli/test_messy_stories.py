@@ -31,7 +31,7 @@ ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 
               "a lost node takes over the last problem of an alert": 700126,
               "a service fails everywhere while a node is recovering": 810039,
               "requests fail just after another incident has ended": 810191,
-              "access returns before a poll has timed out": 810112}
+              "access returns before a poll has timed out": 820396}
 
 
 class MessyStories(Case):

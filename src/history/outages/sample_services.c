@@ -421,10 +421,14 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 {
 	struct diagnosed_service unlisted = { .state = HOP_OK, .cause = PROBLEM_NO_CAUSE };
 	const struct hop *hop = path_hop(s->path, service);
+	/* With a current status, the recorder would have listed a resource's outage by some name. */
+	const bool is_doubtful =
+		hop->probable || (!s->has_unmatched && hop->state == HOP_DOWN &&
+				  path_hop(s->path, hop->root)->kind == HOP_RESOURCE);
 	/* The recorder may have known this service by another name, or not at all: one that has read no
 	 * HAProxy since its start lacks the backends that its predecessor has recorded. */
 	if (s->has_unmatched || (s->is_blind && hop->at != PATH_NONE))
-		unlisted.state = hop->probable && s->is_blind ? HOP_UNKNOWN : hop->state;
+		unlisted.state = is_doubtful && s->is_blind ? HOP_UNKNOWN : hop->state;
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
