@@ -19,6 +19,8 @@ ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the
              "a resource restarts on a node that has recovered": 1078,
              "a later outage does not reach back to an unseen fencing": 500141,
              "retries from a time without access show a moment after the failures": 900080,
+             "a server stands out only some polls after access has returned": 830071,
+             "a VIP is moved back to the node of its old failure": 830351,
              "a node is lost minutes after an unseen fencing": 820426,
              "a share of failures follows an outage of the VIP": 810171,
              "a share of failures follows an outage between two polls": 810118}
@@ -31,6 +33,7 @@ ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 
               "a lost node takes over the last problem of an alert": 700126,
               "a service fails everywhere while a node is recovering": 810039,
               "requests fail just after another incident has ended": 810191,
+              "a node is lost again soon after its incident has ended": 830285,
               "access returns before a poll has timed out": 820396}
 
 

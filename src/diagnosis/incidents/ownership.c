@@ -75,8 +75,8 @@ static bool ownership_is_timely(const struct incident_update *update,
 static bool ownership_is_back_in_sight(const struct incident_update *update,
 				       const struct live_incident *it)
 {
-	return incident_is_within(update, it->unseen_ms, INCIDENT_CONFIRM_MS) &&
-	       it->location.depth >= DEPTH_FRONT &&
+	return incident_is_within(update, it->unseen_ms, INCIDENT_SPREAD_MS) &&
+	       live_incident_in_hindsight(it).location.depth >= DEPTH_FRONT &&
 	       (!live_incident_floor(update->after, it).is_unseen ||
 		levels_is_blind(update->problems->path->cluster->snapshot, SECTION_PACEMAKER));
 }
@@ -157,10 +157,12 @@ static bool ownership_claims(const struct incident_update *update,
 	if (it->phase != LIVE_OVER)
 		return claim_explains(update->problems->path, it, &location,
 				      ownership_is_timely(update, draft));
-	/* A fault that flaps is one incident. */
+	/* A fault that flaps is one incident. A later outage would be split off with the id, which
+	 * links and messages already use for this one. */
+	const int64_t over_ms = it->served_ms >= 0 ? it->served_ms : it->ended_ms;
 	return update->is_continuous && !it->location.is_standing && !root->location.is_standing &&
 	       claim_is_same_location(&it->location, &root->location) &&
-	       incident_is_within(update, it->ended_ms, INCIDENT_REOPEN_MS);
+	       incident_is_within(update, over_ms, INCIDENT_REOPEN_MS);
 }
 
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */

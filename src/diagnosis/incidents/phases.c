@@ -298,6 +298,9 @@ static bool phases_is_main_cause(const struct incident_update *update,
 	/* Once a lost node is fenced, it can look like one that was stopped. */
 	if (was->is_lost_node && it->location.is_standing)
 		return false;
+	/* The record of a failure that was recovered from explains no later outage. */
+	if (former->id == PROBLEM_FAILED_ACTION_OLD)
+		return true;
 	/* Resources move before their node leaves, and its own problem is milder than theirs. */
 	if (was->is_passing && was->depth < DEPTH_NODE && it->cause.id == PROBLEM_NODE_OFFLINE)
 		return true;
