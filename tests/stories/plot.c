@@ -3,6 +3,7 @@
 
 #include "stories/plot.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -148,7 +149,7 @@ static void plot_draw_site(struct story *story, struct dice *dice)
 	story->reboot_s = DICE_PICK(dice, reboots);
 	story->service_count = ARRAY_SIZE(names);
 	for (int i = 0; i < story->service_count; i++) {
-		strcpy(story->services[i].name, names[i]);
+		snprintf(story->services[i].name, sizeof(story->services[i].name), "%s", names[i]);
 		story->services[i].rate = DICE_PICK(dice, rates);
 	}
 	story_name_nodes(story);

@@ -38,7 +38,7 @@ static bool server_settings_inherits_maint(const struct hap_row *row)
 static bool server_settings_inherits_drain(const struct cluster *cluster,
 					   const struct cluster_proxy *proxy)
 {
-	if (server_is_drained(proxy->state))
+	if (proxy->state != NULL && server_is_drained(proxy->state))
 		return (proxy->state->admin & SERVER_FORCED_DRAIN) == 0;
 	const struct cluster_proxy *followed = server_followed(cluster, proxy);
 	return (followed != NULL && followed->row->state == HAP_STATE_DRAIN) ||

@@ -214,7 +214,7 @@ struct pages *pages_new(const struct pages_options *options)
 
 static void pages_drop_clusters(struct pages *pages)
 {
-	for (size_t i = 0; i < pages->cluster_count; i++)
+	for (size_t i = 0; pages->of_clusters != NULL && i < pages->cluster_count; i++)
 		body_drop(pages->of_clusters[i].page);
 	free(pages->of_clusters);
 	pages->of_clusters = NULL;

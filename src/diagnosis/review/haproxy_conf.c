@@ -174,7 +174,7 @@ static const char *haproxy_conf_without_name(struct review *review, const char *
 					     const char *name)
 {
 	struct bytes text = { 0 };
-	const char *at = text_is_empty(name) ? NULL : strstr(line, name);
+	const char *at = name == NULL || *name == '\0' ? NULL : strstr(line, name);
 	if (at == NULL)
 		return line;
 	for (; at != NULL; at = strstr(line, name)) {
