@@ -279,28 +279,18 @@ void machine_init(struct machine *machine, const char *name)
 				     .sbd_watchdog_ms = -1 };
 }
 
-static void machine_read_haproxy(struct machine *machine, const char *text, size_t len,
-				 struct arena *arena)
-{
-	machine->haproxy = haproxy_model_of_text(text, len, arena);
-}
-
 void machine_read(struct machine *machine, enum machine_text what, const char *text, size_t len,
 		  struct arena *arena)
 {
-	static void (*const readers[])(struct machine * machine, const char *text, size_t len,
-				       struct arena *arena) = {
-		[MACHINE_HAPROXY] = machine_read_haproxy,
-		[MACHINE_PACKAGES] = machine_read_packages,
-		[MACHINE_UNITS] = machine_read_units,
-		[MACHINE_KERNEL] = machine_read_kernel,
-		[MACHINE_SBD] = machine_read_sbd,
-		[MACHINE_CERTIFICATES] = machine_read_certificates,
-		[MACHINE_AGENTS] = machine_read_agents,
-	};
-	_Static_assert(ARRAY_SIZE(readers) == MACHINE_TEXT_COUNT, "each text has a reader");
-	if (what == MACHINE_TEXT_COUNT)
-		return;
-	readers[what](machine, text, len, arena);
+	switch (what) {
+	case MACHINE_HAPROXY: machine->haproxy = haproxy_model_of_text(text, len, arena); break;
+	case MACHINE_PACKAGES: machine_read_packages(machine, text, len, arena); break;
+	case MACHINE_UNITS: machine_read_units(machine, text, len, arena); break;
+	case MACHINE_KERNEL: machine_read_kernel(machine, text, len, arena); break;
+	case MACHINE_SBD: machine_read_sbd(machine, text, len, arena); break;
+	case MACHINE_CERTIFICATES: machine_read_certificates(machine, text, len, arena); break;
+	case MACHINE_AGENTS: machine_read_agents(machine, text, len, arena); break;
+	case MACHINE_TEXT_COUNT: return;
+	}
 	machine->has[what] = true;
 }

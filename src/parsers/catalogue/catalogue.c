@@ -149,14 +149,17 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 {
 	struct catalogue_row *row = &r->row;
 	VEC_ADD(&r->lines, struct catalogue_line, field, r->line, value);
-	const char **const single[ROW_FIELD_COUNT] = {
-		[ROW_AGENT] = &row->agent,         [ROW_PROGRAM] = &row->program,
-		[ROW_OPERATION] = &row->operation, [ROW_CODE] = &row->code,
-		[ROW_KIND] = &row->kind,           [ROW_PARAMETER] = &row->parameter,
-		[ROW_MEANS] = &row->means,         [ROW_EXPLAINS] = &row->explains,
-		[ROW_CLUE] = &row->clue,           [ROW_REASON] = &row->reason,
-	};
 	switch (field) {
+	case ROW_AGENT: catalogue_set_once(r, field, &row->agent, value); break;
+	case ROW_PROGRAM: catalogue_set_once(r, field, &row->program, value); break;
+	case ROW_OPERATION: catalogue_set_once(r, field, &row->operation, value); break;
+	case ROW_CODE: catalogue_set_once(r, field, &row->code, value); break;
+	case ROW_KIND: catalogue_set_once(r, field, &row->kind, value); break;
+	case ROW_PARAMETER: catalogue_set_once(r, field, &row->parameter, value); break;
+	case ROW_MEANS: catalogue_set_once(r, field, &row->means, value); break;
+	case ROW_EXPLAINS: catalogue_set_once(r, field, &row->explains, value); break;
+	case ROW_CLUE: catalogue_set_once(r, field, &row->clue, value); break;
+	case ROW_REASON: catalogue_set_once(r, field, &row->reason, value); break;
 	case ROW_BEGINS:
 	case ROW_TEXT: catalogue_add_text(r, value); break;
 	case ROW_STATE: catalogue_add_state(r, value); break;
@@ -170,7 +173,7 @@ static void catalogue_store(struct reader *r, enum catalogue_field field, const 
 			catalogue_error(r, r->line, "\"%s\" is not a duration, such as 30s or 2min",
 					value);
 		break;
-	default: catalogue_set_once(r, field, single[field], value); break;
+	case ROW_FIELD_COUNT: break;
 	}
 }
 

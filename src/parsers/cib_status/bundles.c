@@ -3,13 +3,13 @@
 
 /* Expands a bundle into its replicas and their parts, as Pacemaker does. */
 
-#include "base/same.h"
 #include "parsers/cib_status/steps.h"
 
 #include <arpa/inet.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "model/pacemaker.h"
 #include "parsers/cib_document/cib_resolve.h"

@@ -4,12 +4,12 @@
 /* Converts the constraints in `pcs config`. pcs 0.11.6 changed their format: "a with b (score:1)"
  * became "resource 'a' with resource 'b'", with the attributes below it. */
 
-#include "base/same.h"
 #include "parsers/pcs_config/writer.h"
 
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 
 #define NAMES \

@@ -51,38 +51,32 @@ void status_text_free(struct status_text *text)
 	free(text);
 }
 
-typedef enum status_read entry_reader(struct status_reader *reader,
-				      const struct status_entry *entry);
-
 static enum status_read status_text_read_entry(struct status_reader *reader,
 					       const struct status_entry *entry)
 {
-	static entry_reader *const readers[ENTRY_KIND_COUNT] = {
-		[ENTRY_NODES] = status_text_nodes_read_list,
-		[ENTRY_NODE] = status_text_nodes_read_one,
-		[ENTRY_OF_NODE] = status_text_nodes_read_title,
-		[ENTRY_ATTRIBUTE] = status_text_nodes_read_attribute,
-		[ENTRY_GROUP] = status_text_resources_read_set,
-		[ENTRY_CLONE] = status_text_resources_read_set,
-		[ENTRY_PROMOTABLE] = status_text_resources_read_set,
-		[ENTRY_BUNDLE] = status_text_resources_read_set,
-		[ENTRY_REPLICA] = status_text_resources_read_set,
-		[ENTRY_INSTANCES] = status_text_resources_read_instances,
-		[ENTRY_RESOURCE] = status_text_resources_read_primitive,
-		[ENTRY_FAILURE] = status_text_failures_read,
-		[ENTRY_FAIL_COUNT] = status_text_rows_read_fail_count,
-		[ENTRY_OPERATION] = status_text_rows_read_operation,
-		[ENTRY_FENCING] = status_text_rows_read_fencing,
-		[ENTRY_TICKET] = status_text_rows_read_ticket,
-		[ENTRY_BAN] = status_text_rows_read_ban,
-	};
-	if (entry->kind < ENTRY_HEADING)
-		return status_text_summary_read(reader, entry);
-	if (readers[entry->kind] != NULL)
-		return readers[entry->kind](reader, entry);
-	if (entry->kind == ENTRY_HEADING)
-		reader->depth = 0;
-	return entry->kind == ENTRY_UNKNOWN ? STATUS_READ_MALFORMED : STATUS_READ_OK;
+	switch (entry->kind) {
+	case ENTRY_HEADING: reader->depth = 0; return STATUS_READ_OK;
+	case ENTRY_NODES: return status_text_nodes_read_list(reader, entry);
+	case ENTRY_NODE: return status_text_nodes_read_one(reader, entry);
+	case ENTRY_OF_NODE: return status_text_nodes_read_title(reader, entry);
+	case ENTRY_ATTRIBUTE: return status_text_nodes_read_attribute(reader, entry);
+	case ENTRY_GROUP:
+	case ENTRY_CLONE:
+	case ENTRY_PROMOTABLE:
+	case ENTRY_BUNDLE:
+	case ENTRY_REPLICA: return status_text_resources_read_set(reader, entry);
+	case ENTRY_INSTANCES: return status_text_resources_read_instances(reader, entry);
+	case ENTRY_RESOURCE: return status_text_resources_read_primitive(reader, entry);
+	case ENTRY_FAILURE: return status_text_failures_read(reader, entry);
+	case ENTRY_FAIL_COUNT: return status_text_rows_read_fail_count(reader, entry);
+	case ENTRY_OPERATION: return status_text_rows_read_operation(reader, entry);
+	case ENTRY_FENCING: return status_text_rows_read_fencing(reader, entry);
+	case ENTRY_TICKET: return status_text_rows_read_ticket(reader, entry);
+	case ENTRY_BAN: return status_text_rows_read_ban(reader, entry);
+	case ENTRY_FILLER: return STATUS_READ_OK;
+	case ENTRY_UNKNOWN: return STATUS_READ_MALFORMED;
+	default: return status_text_summary_read(reader, entry);
+	}
 }
 
 /* Whether the next entry is a heading of failures with none under it. crm_mon prints no such heading. */
