@@ -270,22 +270,21 @@ bool causes_find_evidence_query(const struct cluster *cluster, struct failure_in
 				const struct problem *problem, struct arena *arena,
 				struct evidence_query *out)
 {
-	static const bool of_resource[PROBLEM_CODE_COUNT] = {
-		[PROBLEM_FAILED_ACTION] = true,    [PROBLEM_FAILED_ACTION_OLD] = true,
-		[PROBLEM_FAIL_COUNT_BAN] = true,   [PROBLEM_RESOURCE_FAILED] = true,
-		[PROBLEM_RESOURCE_LOOPING] = true, [PROBLEM_RESOURCE_STOPPED] = true,
-	};
-	static const bool of_unit[PROBLEM_CODE_COUNT] = {
-		[PROBLEM_UNIT_DOWN] = true,
-		[PROBLEM_VIP_SHARED] = true,
-		[PROBLEM_VIP_UNHELD] = true,
-		[PROBLEM_VRRP_FAULT] = true,
-	};
 	if (problem->severity < SEVERITY_WARNING)
 		return false;
-	if (of_resource[problem->id])
+	switch (problem->id) {
+	case PROBLEM_FAILED_ACTION:
+	case PROBLEM_FAILED_ACTION_OLD:
+	case PROBLEM_FAIL_COUNT_BAN:
+	case PROBLEM_RESOURCE_FAILED:
+	case PROBLEM_RESOURCE_LOOPING:
+	case PROBLEM_RESOURCE_STOPPED:
 		return evidence_query_for_resource(cluster, failures, problem, arena, out);
-	if (problem->id == PROBLEM_PROBE_FAILED)
-		return evidence_query_for_probe(cluster, problem, arena, out);
-	return of_unit[problem->id] && evidence_query_for_unit(cluster, problem, arena, out);
+	case PROBLEM_PROBE_FAILED: return evidence_query_for_probe(cluster, problem, arena, out);
+	case PROBLEM_UNIT_DOWN:
+	case PROBLEM_VIP_SHARED:
+	case PROBLEM_VIP_UNHELD:
+	case PROBLEM_VRRP_FAULT: return evidence_query_for_unit(cluster, problem, arena, out);
+	default: return false;
+	}
 }

@@ -5,12 +5,12 @@
  * declared needs show. */
 
 #include "model/network/network.h"
-#include "base/find_text.h"
 
 #include <string.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/same.h"
 #include "diagnosis/path/builder.h"
 #include "diagnosis/path/needs.h"

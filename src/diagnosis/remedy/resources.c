@@ -103,7 +103,7 @@ static void resources_put_cause_fix(struct remedy_finder *f, const char *resourc
 	const char *place = arena_prefixed(f->arena, " on ", node);
 	remedy_manual_step(
 		f, has_error ? MANUAL_FIX_FILE : MANUAL_OTHER, resource, node,
-		text_or(task, remedy_text(f, "fix what makes %s fail%s", resource, place)))
+		task != NULL ? task : remedy_text(f, "fix what makes %s fail%s", resource, place))
 		->is_generic = task == NULL;
 	if (task != NULL && f->problem->advice.then->task_command != NULL)
 		remedy_put(f, *f->problem->advice.then->task_command);

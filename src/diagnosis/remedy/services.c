@@ -334,11 +334,6 @@ static bool services_is_mismatched(const struct faulty_server *server)
 /* Whether a restart can work before an operator has done anything. */
 static bool services_may_restart_help(const struct cluster *c, const struct faulty_server *server)
 {
-	static const bool ends_with_restart[REASON_KIND_COUNT] = {
-		[REASON_BACKLOG] = true, [REASON_ERROR] = true,     [REASON_FILE_LIMIT] = true,
-		[REASON_KILLED] = true,  [REASON_NO_MEMORY] = true, [REASON_STARTING] = true,
-		[REASON_STOPPED] = true,
-	};
 	const struct reason *reason = &server->reason;
 	if (!services_can_restart(server) || services_is_cut_off(c, server))
 		return false;
@@ -349,15 +344,21 @@ static bool services_may_restart_help(const struct cluster *c, const struct faul
 	if (row->state == HAP_STATE_DOWN &&
 	    text_is_choice("L4OK|L6OK|L7OK", row->texts[HAP_CHECK_STATUS]))
 		return false;
-	if (reason->kind == REASON_UNKNOWN)
+	switch (reason->kind) {
+	case REASON_BACKLOG:
+	case REASON_ERROR:
+	case REASON_FILE_LIMIT:
+	case REASON_KILLED:
+	case REASON_NO_MEMORY:
+	case REASON_STARTING:
+	case REASON_STOPPED: return true;
+	case REASON_UNKNOWN:
 		return service_is_down(unit) || !accepts || !triage_fails_to_connect(row);
-	if (reason->kind == REASON_CONFIG)
-		return false;
-	if (reason->kind == REASON_NO_LISTENER)
-		return !services_is_mismatched(server);
+	case REASON_CONFIG: return false;
+	case REASON_NO_LISTENER: return !services_is_mismatched(server);
 	/* What only the log of a dead unit shows may have passed since. */
-	return ends_with_restart[reason->kind] ||
-	       (reason->log_line != NULL && service_is_down(unit));
+	default: return reason->log_line != NULL && service_is_down(unit);
+	}
 }
 
 /* The repair for the reason of something that is running, which is all that it needs. */

@@ -6,7 +6,6 @@
 #include "diagnosis/rules/hops.h"
 
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/text.h"
 #include "diagnosis/path/resource_health.h"
 #include "model/names.h"
@@ -103,17 +102,21 @@ void hops_relate(struct rule_context *ctx, uint32_t from, enum relation relation
 
 enum hop_kind hops_kind_of(const struct entity *entity)
 {
-	static const enum hop_kind kinds[] = {
-		[ENTITY_CLUSTER] = HOP_CLUSTER,   [ENTITY_NODE] = HOP_NODE,
-		[ENTITY_RESOURCE] = HOP_RESOURCE, [ENTITY_APPLICATION] = HOP_APPLICATION,
-		[ENTITY_TICKET] = HOP_TICKET,     [ENTITY_LINK] = HOP_OTHER,
-		[ENTITY_SOURCE] = HOP_SOURCE,     [ENTITY_HAPROXY] = HOP_HAPROXY,
-		[ENTITY_CERTIFICATE] = HOP_OTHER, [ENTITY_FRONTEND] = HOP_FRONTEND,
-		[ENTITY_BACKEND] = HOP_BACKEND,   [ENTITY_SERVER] = HOP_SERVER,
-		[ENTITY_LISTENER] = HOP_FRONTEND, [ENTITY_VIP] = HOP_VIP,
-		[ENTITY_UNIT] = HOP_OTHER,
-	};
-	return entity->kind < ARRAY_SIZE(kinds) ? kinds[entity->kind] : HOP_OTHER;
+	switch (entity->kind) {
+	case ENTITY_CLUSTER: return HOP_CLUSTER;
+	case ENTITY_NODE: return HOP_NODE;
+	case ENTITY_RESOURCE: return HOP_RESOURCE;
+	case ENTITY_APPLICATION: return HOP_APPLICATION;
+	case ENTITY_TICKET: return HOP_TICKET;
+	case ENTITY_HAPROXY: return HOP_HAPROXY;
+	case ENTITY_FRONTEND:
+	case ENTITY_LISTENER: return HOP_FRONTEND;
+	case ENTITY_BACKEND: return HOP_BACKEND;
+	case ENTITY_SERVER: return HOP_SERVER;
+	case ENTITY_VIP: return HOP_VIP;
+	case ENTITY_SOURCE: return HOP_SOURCE;
+	default: return HOP_OTHER;
+	}
 }
 
 static uint32_t hops_get_own(struct rule_context *ctx, const struct problem *p)

@@ -154,12 +154,14 @@ static void awaited_add_operation(struct pacemaker_work *work, size_t leaf, enum
 
 static enum awaited_task awaited_task_of(enum pcmk_role role)
 {
-	static const enum awaited_task tasks[PCMK_ROLE_COUNT] = {
-		[PCMK_ROLE_STARTING] = AWAITED_START,    [PCMK_ROLE_STOPPING] = AWAITED_STOP,
-		[PCMK_ROLE_PROMOTING] = AWAITED_PROMOTE, [PCMK_ROLE_DEMOTING] = AWAITED_DEMOTE,
-		[PCMK_ROLE_MIGRATING] = AWAITED_MIGRATE,
-	};
-	return tasks[role] == AWAITED_NOTHING ? AWAITED_MONITOR : tasks[role];
+	switch (role) {
+	case PCMK_ROLE_STARTING: return AWAITED_START;
+	case PCMK_ROLE_STOPPING: return AWAITED_STOP;
+	case PCMK_ROLE_PROMOTING: return AWAITED_PROMOTE;
+	case PCMK_ROLE_DEMOTING: return AWAITED_DEMOTE;
+	case PCMK_ROLE_MIGRATING: return AWAITED_MIGRATE;
+	default: return AWAITED_MONITOR;
+	}
 }
 
 /* A pending probe shows only among the operations. */

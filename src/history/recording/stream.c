@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -267,12 +266,20 @@ static bool stream_on_note(struct stream *stream, const struct record *record, c
 
 static bool stream_is_needed(const struct record *record)
 {
-	static const bool is_needed[] = {
-		[RECORD_BEGIN] = true, [RECORD_SOURCE] = true, [RECORD_DOCUMENT] = true,
-		[RECORD_CLOCK] = true, [RECORD_LOST] = true,   [RECORD_BACK] = true,
-		[RECORD_END] = true,   [RECORD_NOW] = true,
-	};
-	return record->kind < ARRAY_SIZE(is_needed) && is_needed[record->kind];
+	switch (record->kind) {
+	case RECORD_BEGIN:
+	case RECORD_SOURCE:
+	case RECORD_DOCUMENT:
+	case RECORD_CLOCK:
+	case RECORD_LOST:
+	case RECORD_BACK:
+	case RECORD_END:
+	case RECORD_NOW: return true;
+	case RECORD_GAP:
+	case RECORD_MARK:
+	case RECORD_NUMBERS: break;
+	}
+	return false;
 }
 
 /* A record of the server itself has no number. */

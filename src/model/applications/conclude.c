@@ -319,7 +319,14 @@ static enum application_copy conclude_decisive_copy(const struct application *ou
  * at any time since. */
 static bool conclude_began_with_operation(const struct app_node *n)
 {
-	return n->role >= PCMK_ROLE_STARTING || n->out.role == APPLICATION_WAITING;
+	switch (n->role) {
+	case PCMK_ROLE_STARTING:
+	case PCMK_ROLE_STOPPING:
+	case PCMK_ROLE_PROMOTING:
+	case PCMK_ROLE_DEMOTING:
+	case PCMK_ROLE_MIGRATING: return true;
+	default: return n->out.role == APPLICATION_WAITING;
+	}
 }
 
 /* The command that shows a copy. */

@@ -5,8 +5,6 @@
 
 #include "model/datastores/datastore_words.h"
 
-#include "base/attr.h"
-
 #define X(id, word) word,
 static const char *const accesses[] = { DATASTORE_ACCESSES(X) };
 static const char *const roles[] = { DATASTORE_ROLES(X) };
@@ -30,17 +28,17 @@ const char *datastore_words_condition(enum datastore_condition_kind kind)
 
 const char *datastore_words_coverage(enum datastore_access access)
 {
-	static const char *const texts[] = {
-		[DATASTORE_NOT_ASKED] = "not checked yet",
-		[DATASTORE_CHECKED] = "checked",
-		[DATASTORE_PARTLY_CHECKED] = "partly checked: limited access",
-		[DATASTORE_NEEDS_LOGIN] = "not checked: database-login is off",
-		[DATASTORE_NO_CREDENTIALS] = "not checked: no credentials found",
-		[DATASTORE_LOGIN_DENIED] = "not checked: login denied",
-		[DATASTORE_NEEDS_ROOT] = "not checked: needs sudo",
-		[DATASTORE_UNSUPPORTED] = "not checked: unsupported setup",
-		[DATASTORE_NO_RESPONSE] = "not checked: no response",
-	};
-	_Static_assert(ARRAY_SIZE(texts) == DATASTORE_ACCESS_COUNT, "each access has a text");
-	return texts[access];
+	switch (access) {
+	case DATASTORE_CHECKED: return "checked";
+	case DATASTORE_PARTLY_CHECKED: return "partly checked: limited access";
+	case DATASTORE_NEEDS_LOGIN: return "not checked: database-login is off";
+	case DATASTORE_NO_CREDENTIALS: return "not checked: no credentials found";
+	case DATASTORE_LOGIN_DENIED: return "not checked: login denied";
+	case DATASTORE_NEEDS_ROOT: return "not checked: needs sudo";
+	case DATASTORE_UNSUPPORTED: return "not checked: unsupported setup";
+	case DATASTORE_NO_RESPONSE: return "not checked: no response";
+	case DATASTORE_NOT_ASKED:
+	case DATASTORE_ACCESS_COUNT: break;
+	}
+	return "not checked yet";
 }

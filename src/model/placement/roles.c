@@ -13,13 +13,16 @@
 
 static int roles_rank(enum pcmk_role role)
 {
-	static const int ranks[PCMK_ROLE_COUNT + 1] = {
-		[PCMK_ROLE_PROMOTED] = 4,  [PCMK_ROLE_DEMOTING] = 4, [PCMK_ROLE_UNPROMOTED] = 3,
-		[PCMK_ROLE_PROMOTING] = 3, [PCMK_ROLE_STARTED] = 2,  [PCMK_ROLE_UNKNOWN] = 1,
-		[PCMK_ROLE_STARTING] = 1,  [PCMK_ROLE_STOPPING] = 1, [PCMK_ROLE_MIGRATING] = 1,
-		[PCMK_ROLE_STOPPED] = 0,   [PCMK_ROLE_COUNT] = 0,
-	};
-	return ranks[role];
+	switch (role) {
+	case PCMK_ROLE_PROMOTED:
+	case PCMK_ROLE_DEMOTING: return 4;
+	case PCMK_ROLE_UNPROMOTED:
+	case PCMK_ROLE_PROMOTING: return 3;
+	case PCMK_ROLE_STARTED: return 2;
+	case PCMK_ROLE_STOPPED:
+	case PCMK_ROLE_COUNT: return 0;
+	default: return 1;
+	}
 }
 
 /* The first of a node's places from resource `begin` on; they are sorted by resource. */
