@@ -23,10 +23,31 @@ static void every_fenced_node_is_named_once(UNUSED void **state)
 	arena_free(arena);
 }
 
+static void a_lost_node_is_not_named_twice(UNUSED void **state)
+{
+	static const char *also[] = { "n2" };
+	struct live_fencing fencings[] = { { .node = "n1" }, { .node = "n2" } };
+	const struct live_incident past = { .fencings = fencings,
+					    .fencing_count = ARRAY_SIZE(fencings),
+					    .location.is_lost_node = true };
+	struct arena *arena = arena_new();
+	struct statement lost = { .name = "n1", .verb = VERB_WAS, .state = "fenced" };
+	const struct statement one = incident_chain_add_fencings(&past, lost, arena);
+	assert_string_equal(one.state, "lost and fenced");
+	assert_string_equal(one.then, "n2 was fenced");
+	lost.also = (struct names){ also, ARRAY_SIZE(also) };
+	const struct statement both = incident_chain_add_fencings(&past, lost, arena);
+	assert_string_equal(both.state, "lost and fenced");
+	assert_int_equal(both.also.count, 1);
+	assert_null(both.then);
+	arena_free(arena);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_fenced_node_is_named_once),
+		cmocka_unit_test(a_lost_node_is_not_named_twice),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
