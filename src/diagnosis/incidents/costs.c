@@ -43,9 +43,9 @@ void costs_merge(struct live_incident *into, const struct live_incident *from, s
 	for (size_t i = 0; i < from->cost_count; i++) {
 		const struct service_cost *part = &from->costs[i];
 		struct service_cost *cost = costs_get(into, &index, part->service);
-		cost->was_down = cost->was_down || part->was_down;
-		cost->is_failing = cost->is_failing || part->is_failing;
-		cost->was_listed = cost->was_listed || part->was_listed;
+		cost->was_down |= part->was_down;
+		cost->is_failing |= part->is_failing;
+		cost->was_listed |= part->was_listed;
 		cost->failing_ms += part->failing_ms;
 		cost->spared_ms += part->spared_ms;
 		cost->unplaced_ms += part->unplaced_ms;
@@ -147,10 +147,10 @@ static bool costs_is_recent(const struct incident_update *update,
 			    const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
-	if (it->phase == LIVE_OVER && it->served_ms >= 0)
-		return incident_is_within(update, it->served_ms, INCIDENT_SPREAD_MS);
+	if (it->phase == LIVE_OVER)
+		return incident_is_within(update, incident_over_ms(it), INCIDENT_SPREAD_MS);
 	return draft->is_new || it->phase == LIVE_FAILING || it->phase == LIVE_RECOVERING ||
-	       incident_is_within(update, MAX(it->active_ms, it->ended_ms), INCIDENT_SPREAD_MS);
+	       incident_is_within(update, it->active_ms, INCIDENT_SPREAD_MS);
 }
 
 static void costs_list(struct incident_services *list, const char *name, struct arena *arena)
@@ -450,14 +450,13 @@ void costs_count(struct incident_update *update)
 		for (const struct incident_root *root = draft->first; root != NULL;
 		     root = root->next)
 			draft->does_harm = draft->does_harm || costs_has_loss(update, draft, root);
-		all->are_all_served = all->are_all_served && !draft->does_harm &&
-				      !costs_is_ahead_of_pacemaker(draft);
+		all->are_all_served &= !draft->does_harm && !costs_is_ahead_of_pacemaker(draft);
 		if (draft->does_harm || draft->down.count + draft->failing.count > 0)
 			recurrence_close_earlier(update, draft,
 						 draft->down.count + draft->failing.count);
 		costs_add_time(update, draft);
 		costs_add_missed(update, draft);
-		has_costs = has_costs || draft->it.cost_count > 0;
+		has_costs |= draft->it.cost_count > 0;
 	}
 	live_outages_list_unclaimed(update);
 	map_done(&update->outage_indexes);

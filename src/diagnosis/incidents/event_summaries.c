@@ -117,7 +117,7 @@ static enum severity event_summaries_severity(const struct live_incident *incide
 		return SEVERITY_INFO;
 	bool is_planned = headline_is_clean_stop(incident) && incident->phase < LIVE_FAILING;
 	for (size_t i = 0; i < incident->cost_count; i++)
-		is_planned = is_planned && incident->costs[i].failing_ms < MOVE_MS;
+		is_planned &= incident->costs[i].failing_ms < MOVE_MS;
 	return is_planned ? MIN(incident->peak, SEVERITY_WARNING) : incident->peak;
 }
 

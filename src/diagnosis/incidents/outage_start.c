@@ -93,11 +93,13 @@ struct downtime_edge outage_start_find(const struct incident_update *update, con
 {
 	const uint32_t hop = path_service(update->problems->path, service);
 	const int64_t served_ms = request_meters_find_signs(update->history, service)->served_ms;
+	struct downtime_edge began = { MIN(update->last_ms, update->now_ms), update->now_ms };
+	if (hop == PATH_NONE)
+		return began;
 	const int64_t signs_ms[] = {
-		hop == PATH_NONE ? 0 : outage_start_by_requests(update, service, hop),
-		hop == PATH_NONE ? 0 : outage_start_by_root(update, hop),
+		outage_start_by_requests(update, service, hop),
+		outage_start_by_root(update, hop),
 	};
-	struct downtime_edge began = { update->last_ms, update->now_ms };
 	for (size_t i = 0; i < ARRAY_SIZE(signs_ms); i++) {
 		/* A VIP can move to an HAProxy that already hangs. */
 		if (signs_ms[i] > MAX(update->now_ms - SIGN_MS, 0))

@@ -159,10 +159,9 @@ static bool ownership_claims(const struct incident_update *update,
 				      ownership_is_timely(update, draft));
 	/* A fault that flaps is one incident. A later outage would be split off with the id, which
 	 * links and messages already use for this one. */
-	const int64_t over_ms = it->served_ms >= 0 ? it->served_ms : it->ended_ms;
 	return update->is_continuous && !it->location.is_standing && !root->location.is_standing &&
 	       claim_is_same_location(&it->location, &root->location) &&
-	       incident_is_within(update, over_ms, INCIDENT_REOPEN_MS);
+	       incident_is_within(update, incident_over_ms(it), INCIDENT_REOPEN_MS);
 }
 
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */
@@ -401,6 +400,21 @@ static void ownership_inherit(struct incident_draft *whole, struct incident_draf
 	part->it.began_ms = heir.it.began_ms;
 }
 
+/* Gives an incident the outages, identity and costs of its symptom. */
+static void ownership_absorb(struct incident_update *update, struct incident_draft *whole,
+			     struct incident_draft *part, size_t hit)
+{
+	if (part->it.outage_count > 0) {
+		recurrence_close_earlier(update, whole, hit);
+		recurrence_merge(&whole->it, &part->it);
+	}
+	if (whole->is_new || part->it.seen_ms < whole->it.seen_ms)
+		ownership_inherit(whole, part);
+	costs_merge(&whole->it, &part->it, update->scratch);
+	whole->it.severity = severity_worse(whole->it.severity, part->it.severity);
+	whole->it.peak = severity_worse(whole->it.peak, part->it.peak);
+}
+
 static void ownership_merge(struct incident_update *update, struct incident_draft *whole,
 			    struct incident_draft *part)
 {
@@ -410,20 +424,11 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 		return;
 	const size_t hit = live_incident_count_hit(&whole->it) + live_incident_count_hit(&part->it);
 	recurrence_close_earlier(update, part, hit);
-	if (was_symptom && part->it.outage_count > 0) {
-		recurrence_close_earlier(update, whole, hit);
-		recurrence_merge(&whole->it, &part->it);
-	}
-	if (was_symptom && (whole->is_new || part->it.seen_ms < whole->it.seen_ms))
-		ownership_inherit(whole, part);
+	if (was_symptom)
+		ownership_absorb(update, whole, part, hit);
 	for (struct incident_root *root = part->first, *next; root != NULL; root = next) {
 		next = root->next;
 		ownership_add(update, whole, root);
-	}
-	if (was_symptom) {
-		costs_merge(&whole->it, &part->it, update->scratch);
-		whole->it.severity = severity_worse(whole->it.severity, part->it.severity);
-		whole->it.peak = severity_worse(whole->it.peak, part->it.peak);
 	}
 	part->first = part->last = NULL;
 	part->it.merged_into = whole->it.id;

@@ -71,6 +71,12 @@ static inline bool incident_is_within(const struct incident_update *update, int6
 	return since_ms >= 0 && update->now_ms - since_ms < span_ms;
 }
 
+/* When an incident that is over last failed its clients, or else ended. */
+static inline int64_t incident_over_ms(const struct live_incident *it)
+{
+	return it->served_ms >= 0 ? it->served_ms : it->ended_ms;
+}
+
 /* How long the effects of a cause that is gone may take to end. */
 static inline int64_t incident_aftermath_ms(const struct live_incident *it)
 {
