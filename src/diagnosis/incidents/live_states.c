@@ -104,7 +104,8 @@ static void live_states_add_cause_and_costs(const struct live_incident *incident
 		const struct live_state state = { .kind = ENTITY_BACKEND,
 						  .name = cost->service,
 						  .was_hit = true };
-		if (cost->was_listed || live_incident_was_hit(cost))
+		/* An outage that is only found after its end must not move a healthy row up. */
+		if (cost->was_listed)
 			VEC_PUSH(out, struct live_state, state);
 	}
 }

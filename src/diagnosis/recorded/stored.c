@@ -60,6 +60,7 @@ static void stored_unpack_downtimes(struct stored_incident *item)
 		struct service_cost *cost = &item->it.costs[i];
 		if (i < item->spared_count)
 			cost->spared_ms = MIN(item->spared[i].spared_ms, cost->failing_ms);
+		cost->was_listed = live_incident_was_hit(cost);
 		cost->down_from_ms = -1;
 		if (i >= item->downtime_count)
 			continue;
