@@ -143,18 +143,15 @@ static int64_t frames_ages_find_span(const struct frame *page)
 	return MAX(frames_ages_find(at, " in the last "), 0);
 }
 
-/* Any alarm may be an outage of something that has no tile. It began with the failures that raised
- * it, but after the last one. */
+/* Any alarm may be an outage of something that has no tile. It began with its first sign or the
+ * failures that raised it, but after the last one. */
 static void frames_ages_note_outages(struct frames_ages *ages, const struct frame *page,
 				     bool is_hit, bool is_certain, int64_t now_ms)
 {
 	struct frames_period *hit = &ages->hit;
 	if (is_hit && !hit->holds && now_ms - hit->last_ms > APART_MS) {
 		ages->is_counted = false;
-		/* The counters later show what failed while a poll was timing out. */
-		const bool is_blind = strstr(page->text, "holter cannot reach the cluster") != NULL;
-		ages->outage_ms =
-			now_ms - (is_blind ? LATE_MS : MIN(frames_ages_find_span(page), APART_MS));
+		ages->outage_ms = now_ms - MAX(LATE_MS, MIN(frames_ages_find_span(page), APART_MS));
 	}
 	ages->outage_count += is_certain && !ages->is_counted;
 	ages->is_counted |= is_certain;
