@@ -159,7 +159,11 @@ static enum severity shortfall_prove_dry(const struct shortfall_state *s,
 	const double missing = shortfall_missing(s, dry);
 	/* While clients stay away, chance alone can give the port checks such a surplus. */
 	const double port_checks = shortfall_port_checks(s) * (double)dry.ms;
-	if (missing < ALARM_LEAST || shortfall_unexplained(s, dry) > 0 ||
+	/* On a quiet site, chance can also keep the refusals below half of what is missing. The run
+	 * ends if they fall far behind. */
+	const bool is_explained =
+		shortfall_unexplained(s, dry) <= 0 || shortfall_unusual(s, dry) >= ALARM_LEAST;
+	if (missing < ALARM_LEAST || !is_explained ||
 	    request_sum_surprise((double)dry.failed, port_checks) < EVIDENCE_HINT)
 		return SEVERITY_OK;
 	return kind == REFUSAL_PLAIN || missing >= ROBOT_LEAST ? SEVERITY_CRITICAL
