@@ -349,11 +349,11 @@ void share_detector_add(struct share_detector *d, struct request_sum increase,
 {
 	struct share_state *s = &d->state;
 	detector_age(&s->alarm, increase, 0);
-	/* Health checks can close an alarm in the poll that has the first successes. */
-	const int64_t good = request_sum_good(increase);
+	share_append(s, increase);
+	/* The servers can close an alarm at any poll. Its latest successes then still count. */
+	const int64_t good = request_sum_good(share_range(s, MAX(s->count, 1) - 1, s->count));
 	s->since = detector_is_alarmed(&s->alarm) ? (struct request_sum){ .all = good }
 						  : request_sum_plus(s->since, increase);
-	share_append(s, increase);
 	share_follow_rise(s);
 	if (rules->is_hanging)
 		s->alarm.idle = s->alarm.fresh = (struct request_sum){ 0 };
