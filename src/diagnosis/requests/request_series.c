@@ -125,7 +125,12 @@ void request_series_count_hung(struct request_increase *more, const struct serve
 	const struct served_readings *r = served->readings;
 	const struct served_loss hanging = requests_count_hanging(served);
 	const int64_t open = MAX(r->last.of[SERVED_OPEN], 0);
-	const int64_t caught = hanging.lost > 0 ? backlog->hung : backlog->stragglers - open;
+	/* No failure mode has the aborted TCP sessions, so they would excuse another fault's failures. */
+	const int64_t aborted = r->last.of[SERVED_ERRORS] < 0
+					? requests_increase(&r->previous, &r->last, SERVED_CUT)
+					: 0;
+	const int64_t caught =
+		hanging.lost > 0 ? backlog->hung : backlog->stragglers - open - aborted;
 	const int64_t late = request_series_drop_late(more, caught);
 	/* HAProxy has no counter for the timeouts of TCP sessions. */
 	const int64_t uncounted = MAX(r->timeouts - backlog->hung, 0);
