@@ -4,7 +4,17 @@
 """The seeds after those of test_stories.py."""
 
 from cli_case import main
-from test_stories import SeedRanges
+from test_stories import SeedRanges, play
+
+RARE = {
+    "a quiet service's failed handshakes are fewer than half of its missing successes": 160009467,
+    "a quiet outage has ended out of sight": 160004451,
+    "a quiet service's resource has been restarted out of sight": 160004806,
+    "a bad server is cleared long after its last error": 160004301,
+    "a quiet service's bad server is cleared long after its last error": 160004892,
+    "a VIP's restart between two polls is charged to a healthy service": 160001025,
+    "an outage is dated ten seconds before its first frame": 160001402,
+}
 
 
 class MoreStories(SeedRanges):
@@ -16,6 +26,16 @@ class MoreStories(SeedRanges):
 
     def test_no_mixed_story_violates_an_invariant(self):
         self.check_seeds(11, 30, "--mixed")
+
+    def test_rare_kinds_of_stories(self):
+        for kind, seed in RARE.items():
+            with self.subTest(kind):
+                self.assertEqual(play("--mixed", str(seed)), "0 of 1 stories failed\n")
+
+    def test_the_timeouts_of_a_tcp_hang_do_not_excuse_the_failures_of_a_lost_node(self):
+        timeline = play("--show", "--mixed", "160007362")
+        self.assertRegex(timeline, r"\n  4\ds critical .* was lost; 3 of 3 services failing")
+        self.assertNotIn("\ncount: ", timeline)
 
 
 if __name__ == "__main__":
