@@ -249,10 +249,10 @@ static enum share_recovery levels_judge_recovery(const struct incident_update *u
 	const enum share_recovery recovery =
 		update->is_continuous ? share_detector_judge_recovery(&meter->series.failures)
 				      : SHARE_RECOVERED;
-	/* An outage can be over when it is found, as after lost access. Nobody is notified of that,
-	 * so it must not keep the status critical for another minute. */
-	const bool was_over = signs->failed_ms <= meter->series.alarm_ms;
-	return recovery == SHARE_RECOVERING && was_over ? SHARE_RECOVERED : recovery;
+	/* An outage can end within seconds of being found, as after lost access. That is too brief
+	 * for a notification, so it must not keep the status critical for another minute. */
+	const bool was_brief = level->better_ms - meter->series.alarm_ms < 2 * update->hold_ms;
+	return recovery == SHARE_RECOVERING && was_brief ? SHARE_RECOVERED : recovery;
 }
 
 /* Whether a level outlasts its hold, because its fault may have given way to one that has no level
