@@ -10,10 +10,13 @@ RARE = {
     "a quiet service's failed handshakes are fewer than half of its missing successes": 160009467,
     "a quiet outage has ended out of sight": 160004451,
     "a quiet service's resource has been restarted out of sight": 160004806,
+    "two frozen servers leave a quiet service within seconds": 170001959,
+    "access is lost while only the second of two services is recovering": 160003310,
+    "the quieter of two backends has yet to show its recovery": 170002071,
     "a bad server is cleared long after its last error": 160004301,
     "a quiet service's bad server is cleared long after its last error": 160004892,
     "a VIP's restart between two polls is charged to a healthy service": 160001025,
-    "an outage is dated ten seconds before its first frame": 160001402,
+    "an outage is dated well before its first frame": 160001402,
 }
 
 

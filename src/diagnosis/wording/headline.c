@@ -25,6 +25,18 @@ static bool headline_is_resource_failure(enum problem_code code)
 	       code == PROBLEM_FAILED_ACTION || code == PROBLEM_FAILED_ACTION_OLD;
 }
 
+/* Whether the backend that leads an incident serves its clients, while others fail. */
+static bool headline_is_beside_outage(const struct live_incident *incident)
+{
+	const size_t count = live_incident_count_hit(incident);
+	for (size_t i = 0; i < count; i++) {
+		if (same_text(live_incident_hit(incident, i), incident->location.at.name))
+			return false;
+	}
+	return count > 0 &&
+	       (incident->location.depth == DEPTH_SERVERS || incident->cause_gone_ms >= 0);
+}
+
 /* Whether the cause only says that some of a service's requests or health checks fail. */
 static bool headline_is_symptom(const struct live_incident *incident)
 {
@@ -33,10 +45,13 @@ static bool headline_is_symptom(const struct live_incident *incident)
 	case PROBLEM_SERVER_DOWN:
 	case PROBLEM_SERVER_DOWN_BUT_STARTED:
 	case PROBLEM_SERVER_FLAPPING: return true;
-	/* Its servers are back, and the failures since then have no problem of their own yet. */
+	/* Its servers are back. The failures since then have no problem of their own yet, or a quieter
+	 * backend has yet to show its recovery. */
 	case PROBLEM_BACKEND_DOWN:
-		return incident->cause_gone_ms >= 0 && incident->health == HEALTH_DEGRADED &&
-		       incident->best_health == HEALTH_DEGRADED;
+		return incident->cause_gone_ms >= 0 && incident->best_health > HEALTH_RECOVERING &&
+		       ((incident->health == HEALTH_DEGRADED &&
+			 incident->best_health == HEALTH_DEGRADED) ||
+			headline_is_beside_outage(incident));
 	default: return incident->location.depth == DEPTH_CLIENTS && !incident->cause.over;
 	}
 }
@@ -48,17 +63,6 @@ static bool headline_is_wandering(const struct live_incident *incident)
 	return (cause->id == PROBLEM_RESOURCE_FAILED || cause->id == PROBLEM_RESOURCE_STOPPED) &&
 	       !incident->is_from_start && cause->about.node == NULL && !cause->still_runs &&
 	       incident->down.count > 0;
-}
-
-/* Whether the backend whose servers lead an incident serves its clients, while others fail. */
-static bool headline_is_beside_outage(const struct live_incident *incident)
-{
-	const size_t count = live_incident_count_hit(incident);
-	for (size_t i = 0; i < count; i++) {
-		if (same_text(live_incident_hit(incident, i), incident->location.at.name))
-			return false;
-	}
-	return count > 0 && incident->location.depth == DEPTH_SERVERS;
 }
 
 /* Some faults pass through several codes within seconds. These words are true of them all. The
