@@ -233,9 +233,10 @@ static void crosscheck_with_card(struct crosscheck *check, enum account_output o
 			  "%s %" PRId64 ", card %" PRId64, name, sum->requests, card->requests);
 }
 
-static int64_t crosscheck_slack_ms(int truth_s)
+/* `figures`: how many separate outages, each in an incident of its own, add up to `truth_s`. */
+static int64_t crosscheck_slack_ms(int truth_s, int figures)
 {
-	return MAX(SLACK_S * 1000, truth_s * 50);
+	return MAX(SLACK_S * 1000 * MAX(figures, 1), truth_s * 50);
 }
 
 /* While only some requests fail, a service may count as down or as up. Blind time may be unknown. */
@@ -246,16 +247,17 @@ static void crosscheck_with_clients(struct crosscheck *check, enum account_outpu
 	for (int i = 0; must_tell && outputs[output].has_services && i < ACCOUNT_SERVICES; i++) {
 		const struct crosscheck_log *log = &check->logs[i];
 		const int least_s = log->down_s - check->blind_s;
+		const int figures = MIN(log->outages, check->sums[OUTPUT_CARD].incidents);
 		crosscheck_expect(check, CROSS_shortened,
-				  sum->down_ms[i] >=
-					  least_s * INT64_C(1000) - crosscheck_slack_ms(least_s),
+				  sum->down_ms[i] >= least_s * INT64_C(1000) -
+							     crosscheck_slack_ms(least_s, figures),
 				  "%s %" PRId64 "ms, clients %ds", accounts_output_name(output),
 				  sum->down_ms[i], log->down_s);
 		crosscheck_expect(check, CROSS_lengthened,
 				  sum->is_at_most ||
 					  sum->down_ms[i] <=
 						  log->hurt_s * INT64_C(1000) +
-							  crosscheck_slack_ms(log->hurt_s),
+							  crosscheck_slack_ms(log->hurt_s, figures),
 				  "%s %" PRId64 "ms, clients %ds", accounts_output_name(output),
 				  sum->down_ms[i], log->hurt_s);
 	}
