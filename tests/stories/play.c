@@ -296,9 +296,11 @@ static bool play_is_over(const struct trace *trace)
 	const int extra_s = trace->length_s - trace->story->seconds;
 	if (extra_s < 0)
 		return false;
-	return extra_s == trace->story->settle_s ||
-	       (trace->open_count == 0 &&
-		trace->seconds[trace->length_s - 1].status == SEVERITY_OK);
+	const bool is_ok = trace->seconds[trace->length_s - 1].status == SEVERITY_OK;
+	/* The record of a failed stop is a warning until someone cleans it up. */
+	if (story_is_messy(trace->story) && !is_ok)
+		return true;
+	return extra_s == trace->story->settle_s || (trace->open_count == 0 && is_ok);
 }
 
 /* The reading by a new route takes none of the story's time. */

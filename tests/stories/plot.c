@@ -12,10 +12,11 @@
 #include "stories/crm.h"
 #include "stories/dice.h"
 
-#define ALL     UINT32_MAX
-#define FIRST_S 15
-#define PAUSE_S 115 /* holter reads a returned host within 40s, and reopens an incident for 60s */
-#define TAIL_S  60
+#define ALL      UINT32_MAX
+#define FIRST_S  15
+#define PAUSE_S  115 /* holter reads a returned host within 40s, and reopens an incident for 60s */
+#define TAIL_S   60
+#define SETTLE_S 300 /* the hook gets the end of a third outage four minutes late */
 
 /* One chapter, while it is drawn. */
 struct plot {
@@ -164,6 +165,7 @@ struct story plot_make_story(uint64_t seed, enum story_plot wanted)
 			       .uptime_s = 86400,
 			       .has_cluster = true,
 			       .delay_s = 2,
+			       .settle_s = SETTLE_S,
 			       .first_fault_s = FIRST_S };
 	plot_draw_site(&story, &dice);
 	story.chapter_count =
