@@ -67,7 +67,7 @@ static bool claim_search(const struct path *path, uint32_t hop, const struct ent
 	return false;
 }
 
-static bool claim_has_touched(const struct live_incident *incident, const struct entity *at)
+bool claim_has_touched(const struct live_incident *incident, const struct entity *at)
 {
 	for (size_t i = 0; i < incident->touched.count; i++) {
 		if (fault_location_overlaps(&incident->touched.items[i], at))

@@ -23,3 +23,6 @@ bool claim_is_same_daemon(const struct entity *a, const struct entity *b);
 
 /* Whether a problem is only a lost node's own view: it has no quorum until it has rejoined. */
 bool claim_is_own_view(const struct fault_location *lost, const struct problem *p);
+
+/* Whether the rules have traced a problem of this entity to the incident's cause. */
+bool claim_has_touched(const struct live_incident *incident, const struct entity *at);

@@ -164,6 +164,29 @@ static bool ownership_claims(const struct incident_update *update,
 	       incident_is_within(update, incident_over_ms(it), INCIDENT_REOPEN_MS);
 }
 
+/* Whether a root is no more than a symptom of a service that is still critical. */
+static bool ownership_is_of_outage(const struct incident_update *update,
+				   const struct incident_root *root)
+{
+	const struct fault_location *location = &root->location;
+	const struct service_level *level = live_incidents_level(update->after, location->at.name);
+	return location->at.kind == ENTITY_BACKEND && location->depth <= DEPTH_SERVERS &&
+	       !location->is_primary && level != NULL && level->severity == SEVERITY_CRITICAL;
+}
+
+/* The incident that had a root, or MAP_NONE. The servers of a backend that was down return one by
+ * one, so its last problems continue that one. */
+static size_t ownership_find_former(const struct incident_update *update, const struct map *former,
+				    const struct incident_root *root)
+{
+	const size_t was = map_get(former, root->key);
+	if (was != MAP_NONE || !ownership_is_of_outage(update, root))
+		return was;
+	return map_get(former, arena_printf(update->scratch, "%s:%s",
+					    problem_code_name(PROBLEM_BACKEND_DOWN),
+					    root->location.at.name));
+}
+
 /* Whether a root stays where it was. An incident that has no better one always keeps it. */
 static bool ownership_keeps(const struct incident_update *update,
 			    const struct incident_draft *draft, const struct incident_root *root)
@@ -175,7 +198,7 @@ static bool ownership_keeps(const struct incident_update *update,
 	    root->location.depth <= DEPTH_MARGIN)
 		return true;
 	return root->problem->id == draft->first->problem->id ||
-	       ownership_claims(update, draft, root);
+	       ownership_is_of_outage(update, root) || ownership_claims(update, draft, root);
 }
 
 static struct incident_draft *ownership_find_claimant(const struct incident_update *update,
@@ -278,11 +301,11 @@ static void ownership_assign_roots(struct incident_update *update, struct incide
 	ownership_note_vanished(update, roots, count);
 	struct incident_draft **lines = ownership_find_lines(update, roots, count, &former);
 	for (struct incident_root *root = roots; root < roots + count; root++) {
-		const size_t was = map_get(&former, root->key);
 		const size_t line = ownership_line(update, root);
 		struct incident_draft *draft = NULL;
 		if (root->location.is_primary && root->location.depth == DEPTH_SERVERS)
 			root->location.is_primary = !ownership_is_echo(update, root);
+		const size_t was = ownership_find_former(update, &former, root);
 		if (was != MAP_NONE && ownership_keeps(update, &update->drafts[was], root))
 			draft = &update->drafts[was];
 		else if (ownership_began_with(update, lines[line], root))
@@ -376,7 +399,11 @@ static bool ownership_is_part(const struct incident_update *update,
 	    fault_location_strength(&whole->it.location) <
 		    fault_location_strength(&part->it.location))
 		return false;
-	return (ownership_began_together(whole, part) || part->first == NULL) &&
+	/* The record of an older failure may be all that is left of it. */
+	const bool has_ended =
+		part->first == NULL || (part->first->location.is_standing &&
+					ownership_is_unseen_fencing(whole, &part->it));
+	return (ownership_began_together(whole, part) || has_ended) &&
 	       claim_explains(update->problems->path, &whole->it, &part->it.location, true);
 }
 

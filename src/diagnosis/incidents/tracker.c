@@ -7,6 +7,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
@@ -56,6 +57,16 @@ static void tracker_touch(struct entities *touched, struct entity at, struct are
 	subject_add_thing(touched, at, arena);
 }
 
+static bool tracker_is_failing_in_any(const struct incident_update *update, const struct entity *at)
+{
+	for (size_t i = 0; i < MIN(update->count, TOUCHED_MAX); i++) {
+		const struct live_incident *it = &update->drafts[i].it;
+		if (it->phase == LIVE_FAILING && claim_has_touched(it, at))
+			return true;
+	}
+	return false;
+}
+
 /* Remembers what the rules have traced to the cause, since that can outlast it. */
 static void tracker_note_effects(const struct incident_update *update, struct incident_draft *draft)
 {
@@ -72,11 +83,15 @@ static void tracker_note_effects(const struct incident_update *update, struct in
 		    it->touched.count < TOUCHED_MAX)
 			tracker_touch(&it->touched, root->location.at, update->scratch);
 	}
+	/* One transition can restart the resources of several faults. */
+	const bool is_shared = problems->items[it->lead].id == PROBLEM_TRANSITION_RUNNING;
 	for (size_t i = it->lead;
-	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++)
-		tracker_touch(&it->touched,
-			      fault_location_subject(problems->path, &problems->items[i]),
-			      update->scratch);
+	     i < end && i < it->lead + TOUCHED_MAX && it->touched.count < TOUCHED_MAX; i++) {
+		const struct entity at =
+			fault_location_subject(problems->path, &problems->items[i]);
+		if (!is_shared || !tracker_is_failing_in_any(update, &at))
+			tracker_touch(&it->touched, at, update->scratch);
+	}
 }
 
 static void tracker_list_roots(const struct incident_update *update, struct incident_draft *draft)
