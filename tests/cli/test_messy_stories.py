@@ -23,7 +23,9 @@ ONE_FAULT = {"a node rejoins after an unseen fencing": 1075, "counters cover the
              "a VIP is moved back to the node of its old failure": 830351,
              "a node is lost minutes after an unseen fencing": 820426,
              "a share of failures follows an outage of the VIP": 810171,
-             "a share of failures follows an outage between two polls": 810118}
+             "a share of failures follows an outage between two polls": 810118,
+             "a backend's servers return one by one beside a lost node": 86441129, "they return while that node is still offline": 830390,
+             "an unseen fencing follows the record of an older one": 86440129}
 
 # The checks of the outputs against each other.
 FIGURES = "duration|start|requests|identity|shown|crash"
@@ -34,7 +36,10 @@ ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 
               "a service fails everywhere while a node is recovering": 810039,
               "requests fail just after another incident has ended": 810191,
               "a node is lost again soon after its incident has ended": 830285,
-              "access returns before a poll has timed out": 820396}
+              "access returns before a poll has timed out": 820396,
+              "without access, HAProxy's poll times out before Pacemaker's": 86441418,
+              "requests fail just after access is lost": 86441172,
+              "the end of a third outage reaches the hook late": 86441976}
 
 
 class MessyStories(Case):
@@ -98,6 +103,9 @@ class MessyStories(Case):
 
     def test_two_faults_stay_two_if_one_cleanup_ends_both(self):
         self.assertRegex(self.check("--messy", "700061"), r"\ds card: api-clone")
+        for seed in ("86440785", "86440887", "86440888", "86441854"):
+            with self.subTest(seed):
+                self.assertRegex(self.check("--messy", seed), r"\ds card: api")
 
     def test_one_fault_stays_one_incident(self):
         for kind, seed in ONE_FAULT.items():

@@ -166,9 +166,9 @@ static char *incident_text_mention_name(const struct mention *mention, char *out
 
 bool incident_text_is_repeat(const struct incident *incident, const struct outage *outage)
 {
-	for (size_t i = 0; outage->is_alias && i < incident->outage_count; i++) {
+	for (size_t i = 0; outage->backend != NULL && i < incident->outage_count; i++) {
 		if (incident->outages[i].kind == AVAILABILITY_SERVICE &&
-		    !incident->outages[i].is_alias)
+		    same_text(incident->outages[i].name, outage->backend))
 			return true;
 	}
 	return false;

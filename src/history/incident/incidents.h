@@ -37,7 +37,7 @@ struct outage {
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_recorded; /* a service's, as in the availability report */
 	const struct service_cost *cost; /* of that service in the recorded incident, or NULL */
-	bool is_alias; /* a group or VIP that serves a backend */
+	const char *backend; /* that this group or VIP serves, or NULL */
 	bool is_address;
 	const char *colocated_with; /* of an address: see struct timeline_event */
 	size_t services; /* that may be behind the address, if it is colocated with HAProxy; 0: unknown */

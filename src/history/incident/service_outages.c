@@ -175,7 +175,7 @@ static void service_outages_add(struct incidents *incidents, const struct map *h
 			.lost_ms = o->to_ms - o->from_ms, .times = times,
 			.within_ms = MAX(o->from_within_ms, 0),
 			.cause = arena_strdup(incidents->arena, o->cause), .at_most = o->at_most,
-			.is_recorded = true, .is_alias = service->is_alias, .event = event,
+			.is_recorded = true, .backend = service->backend, .event = event,
 			.cost = cost == MAP_NONE
 					? NULL
 					: &incidents->items[incident].recorded->costs[cost]);

@@ -43,6 +43,7 @@ static void index_transitions_code_entity(struct codec *c, struct sample_entity 
 	t->root_cause = codec_text(c, t->root_cause);
 	t->location = codec_text(c, t->location);
 	t->resource = codec_text(c, t->resource);
+	t->backend = codec_text(c, t->backend);
 	t->since_ms = codec_ms(c, t->since_ms);
 	t->lasted_ms = codec_ms(c, t->lasted_ms);
 	t->tables = (uint32_t)codec_number(c, t->tables, 0, UINT32_MAX);

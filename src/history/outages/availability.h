@@ -105,7 +105,7 @@ struct availability_entity {
 	int64_t claim_ms; /* since when; 0: there is none */
 	uint32_t tables; /* as in the last sample in which a responding HAProxy listed it */
 	bool is_direct; /* a service without HAProxy */
-	bool is_alias; /* … that has served a backend */
+	const char *backend; /* … and the last one in its samples, or NULL */
 	bool partial; /* events are of some of its instances: only the states can confirm an outage */
 };
 

@@ -340,7 +340,7 @@ static void availability_services_remember(struct availability_entity *entity,
 	entity->flags = sample->flags;
 	entity->holder = text_or(sample->location, entity->holder);
 	entity->is_direct = entity->is_direct || (sample->flags & SAMPLE_DIRECT) != 0;
-	entity->is_alias |= (sample->flags & SAMPLE_ALIAS) != 0;
+	entity->backend = text_or(sample->backend, entity->backend);
 }
 
 /* Notes that the current needs of a service have lasted until the last complete look. */

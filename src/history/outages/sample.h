@@ -44,7 +44,6 @@ enum sample_flag {
 	SAMPLE_UNREACHED =
 		1 << 22, /* its clients do not get as far as the counters of its backend */
 	SAMPLE_TCP = 1 << 23, /* HAProxy sees its sessions, and not the requests in them */
-	SAMPLE_ALIAS = 1 << 24, /* a group or VIP that serves a backend */
 };
 
 #define SAMPLE_SIGN(index) ((unsigned)SAMPLE_HOLDER_SILENT << (index))
@@ -80,6 +79,8 @@ struct sample_entity {
 	const char *location;
 	/* Runs an application. Of a service: is down, and has the rest of the cause. Or NULL. */
 	const char *resource;
+	const char
+		*backend; /* that a service without HAProxy serves, as its group or VIP; or NULL */
 	int64_t since_ms; /* when a node was fenced, or a service's HAProxy last responded */
 	int64_t lasted_ms; /* how long a service's probe has been failing; else 0 */
 	uint32_t haproxy; /* as in struct availability_outage */

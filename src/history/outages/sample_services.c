@@ -6,6 +6,7 @@
 #include "history/outages/sample_services.h"
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "base/hash.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -27,6 +28,7 @@ struct sampler {
 	struct map diagnosed; /* from names to its services */
 	bool has_unmatched; /* one of them is down, and not in the path */
 	bool is_blind; /* no HAProxy responds */
+	bool is_cut_off; /* the recorder was still waiting for an overdue poll of Pacemaker */
 	struct map unlinked; /* its nodes whose corosync links are all down */
 	struct sample_hosts hosts;
 	struct arena *arena;
@@ -432,8 +434,11 @@ static void sample_services_read_diagnosis(struct sampler *s, uint32_t service)
 	const struct diagnosed_service *listed = s->diagnosis->services.items;
 	const size_t at = map_get(&s->diagnosed, s->service->name);
 	const struct diagnosed_service *recorded = at == MAP_NONE ? &unlisted : &listed[at];
-	/* Only an outdated status has it as down, so the recorder has stopped counting. */
-	if (s->is_blind && recorded->state == HOP_DOWN && recorded->severity == SEVERITY_UNKNOWN) {
+	/* Only an outdated status has it as down, so the recorder has stopped counting. Without
+	 * access, HAProxy's poll can also time out before Pacemaker's, which looks like a hang. */
+	const bool is_guess =
+		recorded->severity == SEVERITY_UNKNOWN || (recorded->probable && s->is_cut_off);
+	if (s->is_blind && recorded->state == HOP_DOWN && is_guess) {
 		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "no source responded";
 		return;
@@ -476,6 +481,16 @@ static void sample_services_judge(struct sampler *s, uint32_t service)
 	sample_services_read_routes(s, service);
 }
 
+static bool sample_services_is_pacemaker_overdue(const struct snapshot *snapshot,
+						 const struct problem *p)
+{
+	if (p->id != PROBLEM_SOURCE_STALE)
+		return false;
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, name, p->about.name);
+	return source != NULL && source->section_kind == SECTION_PACEMAKER;
+}
+
 /* Many services work on while a database that they probably need is read-only, and a recording has
  * the failed requests of the others. */
 static struct path *sample_services_build_path(const struct cluster *cluster, bool is_recorded)
@@ -515,6 +530,7 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 		const struct problem *p = diagnosis_problem(diagnosis, i);
 		if (p->id == PROBLEM_LINK_ALL_DOWN)
 			map_add(&s.unlinked, p->subject, i);
+		s.is_cut_off |= sample_services_is_pacemaker_overdue(cluster->snapshot, p);
 	}
 	s.hosts = sample_hosts_make(s.path);
 	if (sample_hosts_doubt_vips(&s.hosts))
@@ -531,8 +547,9 @@ void sample_services_add(struct sample *sample, const struct cluster *cluster,
 			continue;
 		s.service = vec_push(&sample->entities, sizeof(*s.service));
 		sample_services_judge(&s, *service);
-		sample_services_mark(&s, SAMPLE_ALIAS,
-				     map_get(&aliases, s.service->name) != MAP_NONE);
+		const size_t backend = map_get(&aliases, s.service->name);
+		if (backend != MAP_NONE)
+			s.service->backend = levels_name(s.path, (uint32_t)backend);
 		if (s.service->state == AVAILABILITY_UNKNOWN)
 			s.service->since_ms = sample->summary.hung_ms;
 	}

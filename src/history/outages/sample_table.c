@@ -102,7 +102,7 @@ static bool sample_table_is_same(const struct sample_entity *a, const struct sam
 	}
 	return same_or_none(a->cause, b->cause) && same_or_none(a->location, b->location) &&
 	       same_or_none(a->resource, b->resource) && same_or_none(a->problem, b->problem) &&
-	       same_or_none(a->root_cause, b->root_cause);
+	       same_or_none(a->root_cause, b->root_cause) && same_or_none(a->backend, b->backend);
 }
 
 static void sample_table_put(struct sample_table *table, struct sample_entity entity)
@@ -122,6 +122,7 @@ static void sample_table_put(struct sample_table *table, struct sample_entity en
 	entity.root_cause = intern_string(table->texts, entity.root_cause);
 	entity.location = intern_string(table->texts, entity.location);
 	entity.resource = intern_string(table->texts, entity.resource);
+	entity.backend = intern_string(table->texts, entity.backend);
 	slot->entity = entity;
 	sample_table_make_pending(&table->shelves[entity.kind], slot);
 }

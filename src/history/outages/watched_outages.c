@@ -60,7 +60,7 @@ struct walk {
 	const struct vec *gaps;
 	const struct vec *complete; /* struct availability_unknown: the record has every outage */
 	const struct map *listed; /* the incidents, by id */
-	const struct availability_entity *service;
+	struct availability_entity *service;
 	struct vec outages; /* struct availability_outage */
 	struct vec times; /* struct availability_unknown: the same */
 	const char *id; /* of the last one's incident */
@@ -145,6 +145,23 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	vec_done(&parts);
 }
 
+/* The recorder can lose sight of a service a poll before the samples do, or regain it a poll after
+ * them. The card leaves that time out, and it is no uptime either. */
+static void watched_outages_widen_unknown(struct availability_entity *service,
+					  const struct availability_unknown *part)
+{
+	const size_t at = BY_TIME_FIND(service->unknown.items, service->unknown.count,
+				       struct availability_unknown, to_ms, part->from_ms);
+	struct availability_unknown *spans = service->unknown.items;
+	if (at == service->unknown.count || spans[at].from_ms > part->to_ms)
+		return;
+	struct availability_unknown *span = &spans[at];
+	service->known_ms += span->to_ms - span->from_ms;
+	span->from_ms = MIN(span->from_ms, part->from_ms);
+	span->to_ms = MAX(span->to_ms, part->to_ms);
+	service->known_ms -= span->to_ms - span->from_ms;
+}
+
 /* Adds what the record leaves of an estimate to `kept`: the time in which the recorder could not
  * see, or all of an outage that has passed between two of its polls. */
 static void watched_outages_keep_rest(const struct walk *w,
@@ -165,9 +182,12 @@ static void watched_outages_keep_rest(const struct walk *w,
 		struct availability_outage rest = *estimate;
 		rest.from_ms = part->from_ms;
 		rest.to_ms = part->to_ms;
+		const bool is_cut = part->to_ms - part->from_ms < whole.to_ms - whole.from_ms;
 		rest.open = estimate->open && part->to_ms == whole.to_ms;
-		if (!is_recorded || rest.to_ms - rest.from_ms > SLACK_MS)
+		if (rest.to_ms - rest.from_ms > SLACK_MS || (!is_recorded && !is_cut))
 			VEC_PUSH(kept, struct availability_outage, rest);
+		else
+			watched_outages_widen_unknown(w->service, part);
 	}
 	vec_done(&unseen);
 	vec_done(&parts);
