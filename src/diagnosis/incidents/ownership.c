@@ -164,14 +164,15 @@ static bool ownership_claims(const struct incident_update *update,
 	       incident_is_within(update, incident_over_ms(it), INCIDENT_REOPEN_MS);
 }
 
-/* Whether a root is no more than a symptom of a service that is still critical. */
+/* Whether a root is about the lost servers of a service that is still critical. */
 static bool ownership_is_of_outage(const struct incident_update *update,
 				   const struct incident_root *root)
 {
-	const struct fault_location *location = &root->location;
-	const struct service_level *level = live_incidents_level(update->after, location->at.name);
-	return location->at.kind == ENTITY_BACKEND && location->depth <= DEPTH_SERVERS &&
-	       !location->is_primary && level != NULL && level->severity == SEVERITY_CRITICAL;
+	const struct service_level *level =
+		live_incidents_level(update->after, root->location.at.name);
+	return (root->problem->id == PROBLEM_BACKEND_DEGRADED ||
+		root->problem->id == PROBLEM_BACKEND_WAS_DOWN) &&
+	       !root->location.is_primary && level != NULL && level->severity == SEVERITY_CRITICAL;
 }
 
 /* The incident that had a root, or MAP_NONE. The servers of a backend that was down return one by
