@@ -39,7 +39,8 @@ ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 
               "access returns before a poll has timed out": 820396,
               "without access, HAProxy's poll times out before Pacemaker's": 86441418,
               "requests fail just after access is lost": 86441172,
-              "the end of a third outage reaches the hook late": 86441976}
+              "the end of a third outage reaches the hook late": 86441976,
+              "a stop is the cause until the service is back": 91000061}
 
 
 class MessyStories(Case):

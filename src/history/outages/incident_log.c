@@ -45,6 +45,10 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 	const bool is_planned =
 		past.location.is_standing && past.fencing_count == 0 &&
 		(past.cause.id == PROBLEM_NODE_STANDBY || headline_is_clean_stop(incident));
+	/* Planned work is an incident while it hits a service. A setting can keep one stopped for
+	 * good, so that counts only while it is critical. */
+	const bool does_harm = live_incident_count_hit(incident) > 0 &&
+			       (is_planned || incident->severity == SEVERITY_CRITICAL);
 	const size_t touched_count = incident->touched.count + incident->fencing_count;
 	const char **touched = arena_array(arena, touched_count, sizeof(*touched));
 	for (size_t i = 0; i < incident->touched.count; i++)
@@ -73,9 +77,7 @@ struct incident_log_entry incident_log_describe(const struct live_incident *inci
 		.difference_count = past.cause.difference_count,
 		.depth = past.location.depth,
 		.peak = incident->peak,
-		/* Planned work is an incident while it hits a service. */
-		.is_standing = incident->location.is_standing &&
-			       !(is_planned && live_incident_count_hit(incident) > 0),
+		.is_standing = incident->location.is_standing && !does_harm,
 		.is_planned = is_planned,
 		.is_withdrawn = live_incident_is_withdrawn(incident),
 		.seen_ms = incident->seen_ms,
