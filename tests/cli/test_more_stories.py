@@ -13,6 +13,7 @@ RARE = {
     "two frozen servers leave a quiet service within seconds": 170001959,
     "access is lost while only the second of two services is recovering": 160003310,
     "the quieter of two backends has yet to show its recovery": 170002071,
+    "a VIP returns in front of hanging TCP servers, and HAProxy is reloaded": 171000594,
     "a bad server is cleared long after its last error": 160004301,
     "a quiet service's bad server is cleared long after its last error": 160004892,
     "a VIP's restart between two polls is charged to a healthy service": 160001025,

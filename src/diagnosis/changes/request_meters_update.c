@@ -35,6 +35,9 @@
  * open, as if the servers were not responding. */
 #define REFILL_MS 10000
 
+/* Fewer open sessions are never reported to have become shorter (session_length.c). */
+#define POOL_LEAST 10
+
 /* An HAProxy without a request for so long, while another serves, knows nothing of its servers. */
 #define LEFT_MS 30000
 
@@ -541,8 +544,11 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	}
 	if (!reading->is_comparable) {
 		request_meters_drop_backlog(own);
-		/* A former process keeps the long sessions. */
-		meter->series.sessions = (struct session_length){ 0 };
+		/* A former process keeps the long sessions. If there were hardly any, that must stay
+		 * known, or a hang would pass for a new pool. */
+		struct session_length *sessions = &meter->series.sessions;
+		if (sessions->usual.open_ms >= POOL_LEAST * sessions->usual.ms)
+			*sessions = (struct session_length){ 0 };
 	}
 	if (reading->is_reloaded || meter->rounds == 0)
 		request_meters_note_reload(&meter->signs, own->read_ms);
