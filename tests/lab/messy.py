@@ -184,19 +184,9 @@ def messages(folder):
 
 
 def last_words(folder):
-    """The downtime in the hook's last message about each outage. Alerts that were open together share one. An incident that a failure's record
-    has kept open has the same id in its next outage."""
-    found, latest = [], {}
-    for message in messages(folder):
-        if message["what"] != "end" or not durations(message["text"]):
-            continue
-        index, ended = latest.get(message["incident"], (None, ""))
-        if message["since"] > ended:
-            index = len(found)
-            found.append(0)
-        found[index] = durations(message["text"])[0]
-        latest[message["incident"]] = index, message["time"]
-    return found
+    """The downtime in the hook's last message about each incident."""
+    return list({message["incident"]: durations(message["text"])[0] for message in messages(folder)
+                 if message["what"] == "end" and durations(message["text"])}.values())
 
 
 def watch(shift, story, play):

@@ -117,7 +117,7 @@ static void an_ended_incident_says_what_it_has_cost(void **state)
 	events_free(s.events);
 }
 
-/* As recurrence.c splits an incident: the open one keeps the id. */
+/* As recurrence.c splits an incident: the open one gets a new id. */
 static void an_earlier_outage_keeps_a_line_of_its_own(void **state)
 {
 	struct site s;
@@ -127,12 +127,12 @@ static void an_earlier_outage_keeps_a_line_of_its_own(void **state)
 	site_poll(&s, NULL, SEVERITY_OK, 90);
 	struct live_incident *earlier = &s.items[s.all.count++];
 	*earlier = *web;
-	earlier->id = "web-1";
+	web->id = "web-1";
 	earlier->phase = LIVE_OVER;
 	earlier->ended_ms = START_MS + 9000;
 	earlier->costs = &cost;
 	earlier->cost_count = 1;
-	web->began_ms = s.now_ms;
+	web->began_ms = web->seen_ms = s.now_ms;
 	site_poll(&s, NULL, SEVERITY_OK, 0);
 	assert_rows(&s, "[web] [web]");
 	events_free(s.events);

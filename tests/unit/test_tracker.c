@@ -1186,7 +1186,8 @@ static void only_outages_within_a_minute_are_one_incident(void **state)
 	assert_int_equal(only()->outage_count, 2);
 	SEE(70, left);
 	fail_for(7, down);
-	assert_string_equal(only()->id, id);
+	assert_string_not_equal(only()->id, id);
+	assert_int_equal(live_incident_find(problems, id)->costs[0].failing_ms, 20000);
 	CALM(10);
 	const struct live_incident *last = item_last_incident(problems);
 	assert_int_equal(last->costs[0].failing_ms, 7000);

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/fault_location.h"
@@ -95,12 +96,28 @@ static void adopt_set_roots(const struct incident_update *update, struct live_in
 	}
 }
 
+/* The incident that this one continues, or NULL. It has another id after a second outage. */
+static const struct live_incident *adopt_find_former(const struct incident_update *update,
+						     const struct live_incident *it)
+{
+	const struct live_incidents *before =
+		live_incident_list(&(struct problems){ .incidents = update->history->incidents });
+	const char *cause = adopt_key(&it->cause, update->scratch);
+	for (size_t i = 0; i < before->open_count; i++) {
+		const struct live_incident *known = &before->items[i];
+		if (known->ack_count > 0 &&
+		    (same_text(known->id, it->id) ||
+		     text_is_among(known->members.items, known->members.count, cause)))
+			return known;
+	}
+	return NULL;
+}
+
 /* Acknowledgments are made on this side. */
 static void adopt_acknowledge(const struct incident_update *update, struct live_incident *it)
 {
 	struct incident_draft draft = { .it = *it };
-	const struct live_incident *known = live_incident_find(
-		&(struct problems){ .incidents = update->history->incidents }, it->id);
+	const struct live_incident *known = adopt_find_former(update, it);
 	if (known != NULL) {
 		draft.it.acks = known->acks;
 		draft.it.ack_count = known->ack_count;

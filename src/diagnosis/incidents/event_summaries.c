@@ -208,29 +208,13 @@ static struct event event_summaries_of_action(const struct summary_context *t,
 	return summary;
 }
 
-/* Moves the events of one summary, up to a time, to another or to none. */
-static void event_summaries_move(struct events *events, uint64_t from, uint64_t to,
-				 int64_t until_ms)
+/* Moves the events of one summary to another or to none. */
+static void event_summaries_move(struct events *events, uint64_t from, uint64_t to)
 {
 	for (size_t i = 0; i < events->ring.count; i++) {
 		struct event *event = ring_edit(&events->ring, i);
-		if (event->summary == from && event->wall_ms < until_ms)
+		if (event->summary == from)
 			event->summary = to;
-	}
-}
-
-/* An incident that fails again keeps its id and its summary. The events from before that belong to
- * the closed copy, which was first seen at the same time. */
-static void event_summaries_take_earlier(const struct summary_context *t,
-					 const struct live_incident *closed)
-{
-	for (size_t i = 0; i < t->all->open_count; i++) {
-		const struct live_incident *later = &t->all->items[i];
-		const uint64_t from = event_summaries_number(t->events, later->id);
-		if (later->seen_ms == closed->seen_ms && from != 0)
-			event_summaries_move(t->events, from,
-					     event_summaries_number(t->events, closed->id),
-					     later->began_ms - SLACK_MS);
 	}
 }
 
@@ -259,17 +243,13 @@ static bool event_summaries_update(const struct summary_context *t,
 			: old->lasted_ms > 0 && is_final)
 		return false;
 	const char *heir = incident->merged_into;
-	if (heir == NULL && !live_incident_is_withdrawn(incident)) {
-		const bool has_changed = event_summaries_put(
-			events, incident->id, event_summaries_of_incident(t, incident));
-		if (old == NULL && incident->phase == LIVE_OVER)
-			event_summaries_take_earlier(t, incident);
-		return has_changed;
-	}
+	if (heir == NULL && !live_incident_is_withdrawn(incident))
+		return event_summaries_put(events, incident->id,
+					   event_summaries_of_incident(t, incident));
 	if (old == NULL)
 		return false;
 	event_summaries_move(events, old->number,
-			     heir == NULL ? 0 : event_summaries_number(events, heir), INT64_MAX);
+			     heir == NULL ? 0 : event_summaries_number(events, heir));
 	ring_remove(&events->summaries, index);
 	return true;
 }

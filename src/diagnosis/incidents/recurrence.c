@@ -2,8 +2,8 @@
 /* Copyright The holter authors */
 
 /* Splits an incident when its clients fail a second time. Leftover problems can keep an incident
- * open for days, so the earlier outage becomes a separate, closed incident. The open one keeps the
- * id, because alerts and acknowledgments follow it. */
+ * open for days, so it is closed with its earlier outage, under the id that its messages had. A new
+ * one continues with its problems and their acknowledgments. */
 
 #include <inttypes.h>
 
@@ -52,14 +52,15 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 		return;
 	struct incident_draft *closed = &update->drafts[update->count++];
 	*closed = (struct incident_draft){ .it = live_incident_in_hindsight(it) };
-	closed->it.id = arena_printf(update->scratch, "%s-%" PRId64, it->id, it->served_ms / 1000);
 	closed->it.phase = LIVE_OVER;
 	closed->it.severity = SEVERITY_OK;
 	closed->it.ended_ms = closed->it.active_ms = it->served_ms;
 	closed->it.better_ms = -1;
 	closed->it.empty_ms = update->now_ms;
 
-	it->began_ms = it->rose_ms = update->now_ms;
+	it->id = arena_printf(update->scratch, "%s:%s-%" PRId64, it->cause.code, it->cause.subject,
+			      update->now_ms / 1000);
+	it->began_ms = it->seen_ms = it->rose_ms = update->now_ms;
 	it->is_from_start = it->has_main_cause = false;
 	it->peak = it->severity;
 	it->cost_count = it->fencing_count = it->outage_count = it->relapses = 0;
