@@ -178,6 +178,9 @@ class Stories(SeedRanges):
         self.assertEqual(play(*words), "0 of 1 stories failed\n")
         self.assertRegex(play("--show", *words), r"(?s)end critical [^\n]*down for 3\ds.*end warning [^\n]*down for 3\ds")
 
+    def test_an_outage_has_no_more_failed_requests_than_its_frontend_has_counted(self):
+        self.assertRegex(play("--mixed", "--show", "160001599"), r"(?s)web: (\d+) of \1 fail.*end critical [^\n]*; \1 requests failed")
+
     def test_no_story_violates_an_invariant(self):
         self.check_seeds(1, 30)
 

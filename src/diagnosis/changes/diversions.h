@@ -3,7 +3,8 @@
 
 /* A request can be lost before it reaches its service: in a frontend, or in a backend that serves
  * nothing, such as a maintenance page. HAProxy does not count whose it was. So while such a sink has
- * an outage, each service whose traffic fell at its start is charged with its missing requests. */
+ * an outage, each service whose traffic fell at its start is charged with its missing requests.
+ * Those are an estimate, so together the services count no more than the sinks have. */
 
 #pragma once
 
@@ -25,6 +26,7 @@ struct diversion_sink {
 	uint64_t
 		onset_turn; /* the last one in which any frontend may have been about to have one */
 	int64_t span_ms; /* of that outage */
+	int64_t unclaimed; /* failures in the outages of all sinks that no service has counted */
 	uint64_t
 		instances[DIVERSION_INSTANCES]; /* hashes of the HAProxys that have it; 0: unused */
 	uint64_t backend; /* a hash of a frontend's default backend, or of ""; 0: unknown */
@@ -39,6 +41,7 @@ struct diversion_lull {
 	int64_t ms; /* 0: it has them */
 	double rate; /* per ms, before that */
 	double missing; /* requests that are still to be charged */
+	int64_t owed; /* charged ones that no sink has counted yet */
 	bool is_charged;
 	bool is_refused; /* by its own frontend, so the sink has no part in it */
 };

@@ -177,8 +177,14 @@ void diversions_note_sink(struct history *history, struct request_meter *meter,
 	if (outage == NULL || (has_servers && !diversions_is_sudden(meter, outage))) {
 		if (sink->meter == meter)
 			sink->meter = NULL;
+		meter->offered = 0;
 		return;
 	}
+	if (!diversions_has_sink(history))
+		sink->unclaimed = 0;
+	sink->unclaimed =
+		requests_clamp(sink->unclaimed + MAX(outage->current.failed - meter->offered, 0));
+	meter->offered = outage->current.failed;
 	const int64_t span_ms = outage->current.ms;
 	if (sink->meter != meter) {
 		if (diversions_has_sink(history) && sink->span_ms <= span_ms)
@@ -298,8 +304,12 @@ bool diversions_charge(struct history *history, struct request_meter *service,
 	lull->is_charged = true;
 	if (!is_refused)
 		history->sink.has_takers = false;
-	service->ended = request_sum_plus(service->ended, (struct request_sum){ lost, lost, 0 });
-	const int64_t uncounted = history->sink.has_servers && !is_refused ? 0 : lost;
+	const int64_t claimed = MIN(lull->owed + lost, history->sink.unclaimed);
+	lull->owed = requests_clamp(lull->owed + lost - claimed);
+	history->sink.unclaimed -= claimed;
+	service->ended =
+		request_sum_plus(service->ended, (struct request_sum){ claimed, claimed, 0 });
+	const int64_t uncounted = history->sink.has_servers && !is_refused ? 0 : claimed;
 	service->diverted = requests_clamp(service->diverted + uncounted);
 	service->recent += (double)uncounted;
 	if (lost > 0)

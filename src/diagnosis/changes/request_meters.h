@@ -55,6 +55,7 @@ struct request_meter {
 	bool is_hanging; /* likewise */
 	int64_t failed; /* as in struct request_meter_tally */
 	int64_t diverted; /* more of them, which never reached it */
+	int64_t offered; /* of a sink: the failures of its outage that services could count */
 	struct diversion_lull lull;
 	struct diversion_exit exit;
 	int64_t successes; /* of a frontend: its 2xx and 3xx responses */
