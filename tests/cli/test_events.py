@@ -813,6 +813,13 @@ class Live(Told):
         self.assertEqual(at["backend-up"] - at["backend-down"], 40)
         self.assertNotIn("bank", [event["resource"] for event in document["events"] if event["kind"].startswith("backend")])
 
+    def test_a_return_has_its_outage_even_if_that_was_under_a_second(self):
+        table = self.write("stats", "Name: HAProxy\nUptime_sec: 900\nnode: mars\n\n# pxname,svname,status,lastchg,downtime,chkdown,type,\n"
+                                    "web,venus,UP,60,0,1,2,\nweb,BACKEND,UP,60,0,1,1,\n")
+        _, document = self.ask("--pacemaker=local", f"--haproxy=lb=file:{table}")
+        down, up = [event for event in document["events"] if event["kind"].startswith("backend")]
+        self.assertEqual((down["kind"], up["kind"], up["cause"]), ("backend-down", "backend-up", down["id"]))
+
     def test_a_balancer_without_pacemaker_tells_its_outages(self):
         """Nothing was recorded, and no log is there: the counters of HAProxy are."""
         table = self.write("stats", "Name: HAProxy\nUptime_sec: 900\nnode: mars\n\n# pxname,svname,status,lastchg,downtime,chkdown,type,\n"

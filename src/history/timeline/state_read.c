@@ -560,13 +560,13 @@ static int64_t state_read_uptime(const struct state_reader *r, const struct hapr
 }
 
 /* A server that is up again was down before. HAProxy counts how often, and for how long in all: of several outages each can have been the
- * longest. */
+ * longest. One that began and ended in the same second counts as 0s. */
 static void state_read_add_downtime(const struct state_reader *r, const struct hap_row *row,
 				    const char *node)
 {
 	int64_t times = row->numbers[HAP_CHKDOWN];
 	int64_t down_ms = row->numbers[HAP_DOWNTIME] * 1000;
-	if (times < 1 || down_ms <= 0 || down_ms > INT32_MAX)
+	if (times < 1 || down_ms < 0 || down_ms > INT32_MAX)
 		return;
 	struct reported_event *event = state_read_add_proxy(
 		r, row, row->type == HAP_SERVER ? TIMELINE_SERVER_DOWN : TIMELINE_BACKEND_DOWN,
