@@ -695,6 +695,8 @@ class Causes(Told):
                  '++        <op id="m" name="monitor" interval="10s"/>')
         self.assertEqual(changed(*whole), ["primitive web added (cibadmin on mars)"])
         self.assertEqual(changed(*(f"{line} \r" for line in whole)), ["primitive web added (cibadmin on mars)"])
+        ban = ('++ /cib/configuration/constraints:  <rsc_location id="ban" rsc="web"/>', '++      <rule id="ban-rule" score="-INFINITY">')
+        self.assertEqual(changed(*ban), ["constraint ban added (resource web) (cibadmin on mars)"])
         # What happened is written down in the same way.
         happened = ("++ /cib/status/node_state[@id='1']/lrm[@id='1']/lrm_resources:  <lrm_resource id=\"web\" class=\"ocf\">",
                     '++        <lrm_rsc_op id="web_monitor_10000" operation="monitor"/>')

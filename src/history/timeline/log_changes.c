@@ -167,8 +167,9 @@ static void log_changes_read_added(struct log_changes *changes, struct reported 
 		changes->is_back = same_text(item.id, changes->replaced);
 	if (log_changes_is_shell(&item))
 		return;
-	/* The contents of an element are not listed besides it. */
-	changes->goes_with_it = text.len > 2 && text.s[text.len - 2] != '/';
+	/* The contents of an element are not listed besides it. After a path, Pacemaker ends a tag
+	 * with "/>" even if contents follow. */
+	changes->goes_with_it = path.s != NULL || !slice_ends(text, "/>");
 	log_changes_add(changes, reported, item,
 			changes->is_back ? CONFIGURED_CHANGED : CONFIGURED_ADDED);
 }
