@@ -813,6 +813,14 @@ class Live(Told):
         self.assertEqual(at["backend-up"] - at["backend-down"], 40)
         self.assertNotIn("bank", [event["resource"] for event in document["events"] if event["kind"].startswith("backend")])
 
+    def test_an_estimate_counts_the_time_around_that_outage(self):
+        table = self.write("stats", "Name: HAProxy\nUptime_sec: 900\nnode: mars\n\n# pxname,svname,status,lastchg,downtime,chkdown,type,\n"
+                                    "web,venus,UP,10,10,1,2,\nweb,BACKEND,UP,10,10,1,1,\n")
+        done = cli_case.run("report", "--format=json", "--pacemaker=local", f"--haproxy=lb=file:{table}", env={"PATH": f"{self.bin}:/usr/bin:/bin"})
+        web, = [thing for thing in json.loads(done.stdout)["things"] if thing["name"] == "web"]
+        self.assertEqual(web["recorded_ms"] - web["up_ms"], 10000)
+        self.assertGreater(web["up_ms"], 30000)
+
     def test_a_return_has_its_outage_even_if_that_was_under_a_second(self):
         table = self.write("stats", "Name: HAProxy\nUptime_sec: 900\nnode: mars\n\n# pxname,svname,status,lastchg,downtime,chkdown,type,\n"
                                     "web,venus,UP,60,0,1,2,\nweb,BACKEND,UP,60,0,1,1,\n")

@@ -445,12 +445,29 @@ static void availability_entity_correct(const struct availability *availability,
 	vec_done(&logged);
 }
 
+/* Without a recording, HAProxy is read once, and its counters tell the outages before that. They
+ * count against the whole time, and not against that moment. */
+static void availability_add_service(struct availability *availability, const char *name)
+{
+	availability_add(availability, AVAILABILITY_SERVICE, name);
+	if (availability->recorded)
+		return;
+	struct availability_entity *service =
+		availability_find(availability, AVAILABILITY_SERVICE, name);
+	const int64_t rest_ms =
+		MAX(availability->looked_ms - availability->begun_ms - service->known_ms -
+			    availability_unknown_ms(availability, service),
+		    0);
+	service->known_ms += rest_ms;
+	service->up_ms += rest_ms;
+}
+
 void availability_correct(struct availability *availability, const struct availability *events,
 			  int64_t from_ms)
 {
 	VEC_FOREACH (const struct availability_entity, by_events, &events->entities) {
 		if (by_events->kind == AVAILABILITY_SERVICE)
-			availability_add(availability, AVAILABILITY_SERVICE, by_events->name);
+			availability_add_service(availability, by_events->name);
 	}
 	/* An application needs its resource as it is in the states, and a service needs them corrected. */
 	static const enum availability_kind order[] = { AVAILABILITY_APPLICATION, AVAILABILITY_NODE,
