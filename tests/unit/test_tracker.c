@@ -1113,6 +1113,22 @@ static void an_incident_has_the_start_of_its_outage(void **state)
 	}
 }
 
+static void a_recovery_calls_nothing_down(void **state)
+{
+	static const char *const names[] = { "db" };
+	struct problem standby = on_node(PROBLEM_NODE_STANDBY, "ctl2");
+	struct problem moving = standby;
+	moving.severity = SEVERITY_CRITICAL;
+	moving.statement.missed = (struct names){ names, 1 };
+	fail_for(5, moving);
+	struct item item = item_first(problems);
+	assert_int_equal(item_statement(&item).missed.count, 1);
+	SEE(2, standby);
+	item = item_first(problems);
+	assert_true(item_has_recovery(&item));
+	assert_int_equal(item_statement(&item).missed.count, 0);
+}
+
 static void blame_ctl2(struct path *path, uint32_t service)
 {
 	const size_t node = map_get(&path->cluster->names, "ctl2");
@@ -1273,6 +1289,7 @@ int main(void)
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
 		TEST(a_card_keeps_the_downtime_while_a_failure_stands),
 		TEST(the_last_servers_to_return_are_no_fault_of_their_node),
+		TEST(a_recovery_calls_nothing_down),
 		TEST(a_second_outage_keeps_the_seconds_before_its_cause_was_found),
 		TEST(a_guess_takes_a_service_only_after_the_aftermath_of_its_own_fault),
 		TEST(equal_codes_at_one_location_do_not_take_turns),

@@ -189,7 +189,8 @@ struct statement item_statement(const struct item *item)
 		statement.missed = item->cause->statement.missed;
 		statement.is_down = item->cause->statement.is_down;
 	}
-	if (!item->is_current) {
+	const bool is_held = headline_is_held(item->incident);
+	if (!item->is_current || is_held) {
 		statement.missed = (struct names){ 0 };
 		statement.then = NULL;
 	}
@@ -198,7 +199,6 @@ struct statement item_statement(const struct item *item)
 	    item->incident->location.depth == DEPTH_SERVERS && statement.reason != NULL)
 		statement.why = statement.whys = NULL;
 	/* These would describe as present what is over. */
-	const bool is_held = headline_is_held(item->incident);
 	if (is_held || (!item->is_current && item->cause->id == PROBLEM_RESOURCE_DEAD))
 		statement.why = statement.whys = NULL;
 	return is_held ? headline_while_held(statement) : statement;
