@@ -1113,6 +1113,48 @@ static void an_incident_has_the_start_of_its_outage(void **state)
 	}
 }
 
+/* Puts the first resource behind a backend, as a service of its own. */
+static void add_resource(struct path *path, uint32_t service)
+{
+	struct cluster *c = scene.cluster;
+	struct cluster_service *all =
+		arena_copy(scene.arena, c->services, c->service_count, sizeof(*all));
+	all[path_hop(path, service)->at].resource = 0;
+	c->services = all;
+	path_add(path, HOP_SERVICE, c->pacemaker->resources[0].id, PATH_NONE, CLUSTER_NONE);
+}
+
+static void stop_only_the_resource(struct path *path, uint32_t service)
+{
+	add_resource(path, service);
+	struct hop *resource =
+		path_hop(path, path_service(path, scene.cluster->pacemaker->resources[0].id));
+	resource->state = HOP_DOWN;
+	resource->mark = MARK_CRITICAL;
+	path_hop(path, service)->state = HOP_OK;
+	map_add(&path->service_causes, resource->name, 0);
+}
+
+static void checks_that_fail_just_after_a_move_continue_its_outage(void **state)
+{
+	static const struct {
+		int healthy_s;
+		int64_t failing_ms;
+	} rows[] = { { 1, 6000 }, { 8, 3000 } };
+	const struct problem down = make(PROBLEM_BACKEND_DOWN, errors("neutron").about);
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		after_break = stop_only_the_resource;
+		fail_for(2, down);
+		after_break = add_resource;
+		CALM(rows[i].healthy_s);
+		fail_for(3, down);
+		CALM(100);
+		const struct live_incident *last = item_last_incident(problems);
+		assert_int_equal(last->cost_count, 2);
+		assert_int_equal(last->costs[1].failing_ms, rows[i].failing_ms);
+	}
+}
+
 static void a_recovery_calls_nothing_down(void **state)
 {
 	static const char *const names[] = { "db" };
@@ -1289,6 +1331,7 @@ int main(void)
 		TEST(a_milder_cause_shows_together_with_the_milder_state),
 		TEST(a_card_keeps_the_downtime_while_a_failure_stands),
 		TEST(the_last_servers_to_return_are_no_fault_of_their_node),
+		TEST(checks_that_fail_just_after_a_move_continue_its_outage),
 		TEST(a_recovery_calls_nothing_down),
 		TEST(a_second_outage_keeps_the_seconds_before_its_cause_was_found),
 		TEST(a_guess_takes_a_service_only_after_the_aftermath_of_its_own_fault),

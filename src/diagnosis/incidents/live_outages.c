@@ -77,11 +77,13 @@ bool live_outages_is_failing(const struct incident_update *update, const char *s
 	return hop != PATH_NONE && path_impact_is_hit(path_hop(update->problems->path, hop));
 }
 
-/* Health checks fail only some time after the group or VIP behind them has stopped. */
+/* Health checks fail only some time after the group or VIP behind them has stopped. After a
+ * short move, that is about when it is back, and which of the two a poll shows first is chance. */
 static void live_outages_join(struct incident_update *update, struct downtime behind,
 			      const char *backend)
 {
 	struct live_outage *outage = live_outages_get(update, backend);
+	behind.ended.to_ms = MIN(behind.ended.to_ms, update->now_ms) + INCIDENT_CONFIRM_MS;
 	struct downtime seen[] = { behind, outage->time };
 	if (outage->time.ended.to_ms == DOWNTIME_OPEN)
 		outage->time.began = seen[downtime_merge(seen, ARRAY_SIZE(seen)) - 1].began;
