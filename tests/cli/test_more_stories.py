@@ -14,6 +14,8 @@ RARE = {
     "access is lost while only the second of two services is recovering": 160003310,
     "the quieter of two backends has yet to show its recovery": 170002071,
     "a VIP returns in front of hanging TCP servers, and HAProxy is reloaded": 171000594,
+    "TCP servers freeze while a quiet service is recovering": 172000873,
+    "TCP servers hang during a recovery, and HAProxy is reloaded": 172001490,
     "a bad server is cleared long after its last error": 160004301,
     "a quiet service's bad server is cleared long after its last error": 160004892,
     "a VIP's restart between two polls is charged to a healthy service": 160001025,

@@ -299,6 +299,16 @@ static bool levels_is_in_doubt(const struct incident_update *update,
 	       update->now_ms - signs->read_ms > update->hold_ms;
 }
 
+/* Whether a recovery's successes have stopped, although requests keep coming. TCP sessions that
+ * hang show in no other way until they are many, or time out. */
+static bool levels_has_stalled(const struct incident_update *update,
+			       const struct service_level *level,
+			       const struct request_meter_signs *signs)
+{
+	return signs->served_ms >= level->better_ms &&
+	       signs->lulls.used_ms - MAX(signs->served_ms, signs->lulls.to_ms) > update->hold_ms;
+}
+
 /* The sign of a service that is in sight, and whose symptom is gone or milder. */
 static enum level_sign levels_read_improvement(const struct incident_update *update,
 					       const struct service_level *level,
@@ -315,7 +325,8 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 	const bool is_improving = live_incident_is_improving(level);
 	const bool is_blocked = signs->is_waiting || signs->may_be_cut_off;
 	const enum level_sign as_before = level->was_down ? SIGN_OUTAGE : SIGN_FAILURES;
-	if (level->health == HEALTH_RECOVERING && is_blocked && !is_improving)
+	if ((level->health == HEALTH_RECOVERING && is_blocked && !is_improving) ||
+	    levels_has_stalled(update, level, signs))
 		return as_before;
 	if (recovery == SHARE_RELAPSING ||
 	    signs->failed_ms > MAX(signs->served_ms, level->better_ms))
