@@ -16,6 +16,7 @@ RARE = {
     "a VIP returns in front of hanging TCP servers, and HAProxy is reloaded": 171000594,
     "TCP servers freeze while a quiet service is recovering": 172000873,
     "TCP servers hang during a recovery, and HAProxy is reloaded": 172001490,
+    "port checks are frequent by chance between holter's start and a TLS outage": 172002077,
     "a bad server is cleared long after its last error": 160004301,
     "a quiet service's bad server is cleared long after its last error": 160004892,
     "a VIP's restart between two polls is charged to a healthy service": 160001025,

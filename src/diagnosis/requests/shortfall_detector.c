@@ -157,8 +157,10 @@ static enum severity shortfall_prove_dry(const struct shortfall_state *s,
 	if (rules->is_proven)
 		return SEVERITY_CRITICAL;
 	const double missing = shortfall_missing(s, dry);
-	/* While clients stay away, chance alone can give the port checks such a surplus. */
-	const double port_checks = shortfall_port_checks(s) * (double)dry.ms;
+	/* While clients stay away, chance alone can give the port checks such a surplus. In holter's
+	 * first minutes, it can also raise their recent rate, and HAProxy's totals are more exact. */
+	const double most = s->recent.ms < HISTORY_MS ? request_sum_rate(s->alarm.usual) : INFINITY;
+	const double port_checks = fmin(shortfall_port_checks(s), most) * (double)dry.ms;
 	/* On a quiet site, chance can also keep the refusals below half of what is missing. The run
 	 * ends if they fall far behind. */
 	const bool is_explained =
