@@ -290,8 +290,9 @@ def compare(story, folder):
              "handover": [f"{item['by']} ran {item['text']}" if item["part"] == "action" else item["text"]
                           for item in handover["items"] if item["part"] in ("event", "action")],
              "incident": [incident["summary"] or describe(incident) for incident in incidents],
-             # It has planned work only in its figures.
-             "report": [incident["text"] for incident in report["incidents"]] + [describe(each) for each in incidents if each["planned"]]}
+             # It may have planned work only in its figures.
+             "report": [incident["text"] for incident in report["incidents"]]
+             + [describe(each) for each in incidents if each["planned"] and all(each["from"] != listed["from"] for listed in report["incidents"])]}
     wrong = [f"clients lost {name} for {seconds:.1f}s" for name, seconds in lost.items() if (seconds > 0) != (name in story.down)]
     figures = {"the hook": sum(last_words(folder))}
     for name, lines in lists.items():
