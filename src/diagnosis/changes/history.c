@@ -105,6 +105,7 @@ static void history_row_copy(struct history *to, const struct history_row *row)
 	if (row->meter.whole != NULL) {
 		copy->meter.whole = request_meters_get(to, row->type, row->proxy);
 		copy->meter.whole->series = row->meter.whole->series;
+		copy->meter.whole->log = row->meter.whole->log;
 	}
 	copy->peer = NULL;
 	copy->sessions = history_copy_bytes(row->sessions, sizeof(*row->sessions));
@@ -840,6 +841,7 @@ static void history_shift_meter(struct request_meter *meter, int64_t by_ms)
 		if (*times[i] > 0)
 			history_shift(times[i], by_ms);
 	}
+	trend_log_shift(&meter->log, by_ms);
 }
 
 /* The end of an acknowledgement does not move: a person has chosen it by the wall clock. */

@@ -10,6 +10,7 @@
 #include "diagnosis/changes/diversions.h"
 #include "diagnosis/requests/lulls.h"
 #include "diagnosis/requests/request_series.h"
+#include "model/trend.h"
 
 struct history;
 struct history_row;
@@ -64,6 +65,7 @@ struct request_meter {
 	double recent;
 	int64_t clean_ms;
 	struct request_series series;
+	struct trend_log log; /* of a backend */
 	struct request_sum
 		relayed; /* a frontend's requests and backend errors; of strays: judged */
 	int64_t usual_failed; /* of strays: `failed` of the frontend's default backend, as judged */

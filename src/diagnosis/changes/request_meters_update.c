@@ -638,6 +638,25 @@ static int64_t request_meters_find_counted_ms(const struct request_meter *meter,
 	return MAX((int64_t)MIN(ms, (double)(sum.ms + late_ms)), sum.ms);
 }
 
+/* HAProxy has only a moving average in whole milliseconds. A few requests' own time, as derived from
+ * that, counts only if its rounding cannot explain the difference. */
+static void request_meters_log_round(struct request_meter *meter)
+{
+	const struct served_delay *timing = &meter->round.timing;
+	const bool is_rounding =
+		timing->before_ms > 0 &&
+		(double)llabs(timing->ms - timing->before_ms) * (double)timing->requests <=
+			SERVED_MEAN_SAMPLES + (double)timing->requests;
+	const int64_t response_ms = is_rounding ? timing->before_ms : timing->ms;
+	trend_log_add(&meter->log, meter->seen_ms,
+		      (struct trend_counts){ .seen_ms = (float)meter->round.ms,
+					     .requests = (float)meter->ended.all,
+					     .failed = (float)meter->ended.failed,
+					     .timed = (float)timing->requests,
+					     .response_ms = (float)timing->requests *
+							    (float)response_ms });
+}
+
 /* `service` is the backend if that has servers, or NULL. */
 static void request_meters_end_round(struct history *history, struct request_meter *meter,
 				     const struct cluster *cluster,
@@ -697,6 +716,8 @@ static void request_meters_end_round(struct history *history, struct request_met
 	const int64_t cached = (int64_t)MIN(meter->cached, (double)SERVED_MOST);
 	meter->cached -= (double)cached;
 	meter->ended.all = requests_clamp(meter->ended.all + cached);
+	if (series->type == HAP_BACKEND && history->is_continuous)
+		request_meters_log_round(meter);
 	if (history->meter_tap.round != NULL)
 		history->meter_tap.round(history->meter_tap.user, meter);
 	meter->ended = (struct request_sum){ 0 };

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Combines a service's request counts, outages and the operators' actions into its trend. */
+
+#include "report/tables/service_trend.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "diagnosis/changes/events.h"
+#include "diagnosis/changes/history.h"
+#include "model/day.h"
+#include "model/live_incident.h"
+
+static void service_trend_mark_costs(struct trend *trend, const struct service_cost *costs,
+				     size_t count, const char *service, enum trend_mark mark,
+				     int64_t now_ms)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (costs[i].down_from_ms > 0 && strcmp(costs[i].service, service) == 0)
+			trend_mark(trend, costs[i].down_from_ms, MIN(costs[i].down_to_ms, now_ms),
+				   mark);
+	}
+}
+
+/* The recording has the outages from before the start, and lags behind the live ones. */
+static void service_trend_mark_outages(struct trend *trend, const struct world_cluster *wc,
+				       const char *service, int64_t now_ms)
+{
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	const struct day_entity *entity = day_find(wc->day, "service", service);
+	for (size_t i = 0; entity != NULL && i < entity->spans.count; i++) {
+		const struct day_span *span = &entity->spans.items[i];
+		if (span->state != DAY_UNKNOWN)
+			trend_mark(trend, span->from_ms, span->to_ms,
+				   span->state == DAY_DOWN ? TREND_DOWN : TREND_PLANNED);
+	}
+	for (size_t i = 0; i < all->count; i++)
+		service_trend_mark_costs(trend, all->items[i].costs, all->items[i].cost_count,
+					 service, TREND_DOWN, now_ms);
+	service_trend_mark_costs(trend, all->unclaimed, all->unclaimed_count, service,
+				 TREND_PLANNED, now_ms);
+}
+
+void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
+			int64_t now_ms)
+{
+	const struct request_meter *meter =
+		wc->history == NULL ? NULL : request_meters_find(wc->history, HAP_BACKEND, service);
+	if (meter != NULL) {
+		trend_merge(trend, &meter->log.trend);
+		if (now_ms - meter->log.read_ms <= TREND_GAP_MS)
+			trend->current = meter->log.trend.current;
+	}
+	service_trend_mark_outages(trend, wc, service, now_ms);
+}
+
+void service_trend_mark_actions(struct trend *trend, const struct world_cluster *wc)
+{
+	for (size_t i = 0; i < event_rows_count(wc->events); i++) {
+		const struct event_row row = event_rows_at(wc->events, i);
+		if (row.part != EVENT_BELOW && row.event->wall_ms < trend->from_ms)
+			break;
+		if (row.event->logged == TIMELINE_ACTION)
+			trend_mark(trend, row.event->wall_ms, row.event->wall_ms, TREND_ACTION);
+	}
+}
