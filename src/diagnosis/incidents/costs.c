@@ -176,7 +176,7 @@ static struct incident_draft *costs_find_owner(const struct incident_update *upd
 }
 
 /* After a repair, health checks take some seconds to pass, and requests to show that. An older fault on the service's path, such
- * as a lost node, would get the blame for those. */
+ * as a lost node, would get the blame for those, even if it began only seconds earlier. */
 static void costs_keep_aftermath(struct incident_update *update, struct incident_draft *draft,
 				 struct map *charged)
 {
@@ -192,7 +192,8 @@ static void costs_keep_aftermath(struct incident_update *update, struct incident
 		const struct incident_draft *other = costs_find_owner(update, name);
 		if (level != NULL && other != NULL && other != draft &&
 		    (is_repaired || level->witness == SEEN_IN_REQUESTS) &&
-		    !incident_is_within(update, other->it.rose_ms, 2 * update->hold_ms) &&
+		    ((other->it.seen_ms < it->seen_ms && level->witness == SEEN_IN_REQUESTS) ||
+		     !incident_is_within(update, other->it.rose_ms, 2 * update->hold_ms)) &&
 		    map_add(charged, level->service, 0))
 			costs_charge(update, draft, level);
 	}
