@@ -13,8 +13,7 @@
 
 static int main_run_wall(const struct settings *settings)
 {
-	return settings_bool(settings, OPT_DEMO) ? demo_show(settings, wall_show)
-						 : wall_show(settings, NULL);
+	return demo_show_if_wanted(settings, wall_show);
 }
 
 static int main_show_files(const struct settings *settings, struct inputs *inputs)

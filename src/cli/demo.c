@@ -244,6 +244,16 @@ int demo_show(const struct settings *settings, cluster_display display)
 	return status;
 }
 
+int demo_show_if_wanted(const struct settings *settings, cluster_display display)
+{
+	if (settings_bool(settings, OPT_DEMO))
+		return demo_show(settings, display);
+	if (!settings_is_given(settings, OPT_SEED) && !settings_is_given(settings, OPT_EVENT_EVERY))
+		return display(settings, NULL);
+	fputs("holter: --seed and --event-every need --demo\n", stderr);
+	return EXIT_USAGE;
+}
+
 int demo_run(const struct settings *settings)
 {
 	bool is_hana = settings->arg_count > 0 && strcmp(settings->args[0], "hana") == 0;

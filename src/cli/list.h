@@ -122,6 +122,9 @@ int demo_hana_run(const struct settings *settings);
 /* Shows the demo cluster with `display`, and returns its exit status. */
 int demo_show(const struct settings *settings, cluster_display display);
 
+/* The same with --demo; without it, shows the clusters of the settings. */
+int demo_show_if_wanted(const struct settings *settings, cluster_display display);
+
 /* holter demo --past=FOLDER: records the last days of the demo cluster. They are simulated in a few seconds, with the same
  * scheduler and HAProxy as in the demo, but with another clock. */
 int demo_past_run(const struct settings *settings);

@@ -125,6 +125,5 @@ static int serve_clusters(const struct settings *settings, const struct simulati
 
 int serve_run(const struct settings *settings)
 {
-	return settings_bool(settings, OPT_DEMO) ? demo_show(settings, serve_clusters)
-						 : serve_clusters(settings, NULL);
+	return demo_show_if_wanted(settings, serve_clusters);
 }

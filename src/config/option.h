@@ -270,9 +270,10 @@ enum option_type {
 	  "a note, shown with the action or acknowledgement and in later reviews") \
 	X(OPT_LIST, "list", OPTION_SWITCH, NULL, FOR_ACK, false, "no", \
 	  "list the acknowledged problems and the accepted findings") \
-	X(OPT_SEED, "seed", OPTION_NUMBER, "N", FOR_DEMO, false, "1", \
+	X(OPT_SEED, "seed", OPTION_NUMBER, "N", FOR_DEMO | FOR_SERVE | FOR_WALL, false, "1", \
 	  "random seed for the demo; the same seed produces the same events") \
-	X(OPT_EVENT_EVERY, "event-every", OPTION_DURATION, "DURATION", FOR_DEMO, false, "30s", \
+	X(OPT_EVENT_EVERY, "event-every", OPTION_DURATION, "DURATION", \
+	  FOR_DEMO | FOR_SERVE | FOR_WALL, false, "30s", \
 	  "interval between demo events; 0 disables them") \
 	X(OPT_DEMO_PAST, "past", OPTION_PATH, "DIR", FOR_DEMO, false, NULL, \
 	  "write three days of demo history to this directory, as a recording for holter events, " \

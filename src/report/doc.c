@@ -27,6 +27,7 @@ struct part {
 	struct grid table;
 	size_t first; /* index in `lines` */
 	size_t end; /* the index after its last line */
+	size_t unfolded; /* see report_doc_fold(); 0: all */
 	int64_t day_ms; /* of the document */
 	bool is_day; /* all lines are of one day */
 };
@@ -100,6 +101,11 @@ struct report_doc_line *report_doc_line(struct report_doc *doc, int64_t at_ms, c
 void report_doc_table(struct report_doc *doc, struct grid grid)
 {
 	report_doc_last_part(doc)->table = grid;
+}
+
+void report_doc_fold(struct report_doc *doc, size_t unfolded)
+{
+	report_doc_last_part(doc)->unfolded = unfolded;
 }
 
 static bool report_doc_has_content(const struct part *part)
@@ -295,24 +301,35 @@ static void report_doc_page_line(FILE *out, const struct part *part,
 	fputs(line->follows && !is_followed ? "</ul></li>\n" : "", out);
 }
 
+static void report_doc_page_lines(FILE *out, const struct part *part,
+				  const struct report_doc_line *lines)
+{
+	const size_t fold = part->first + (part->unfolded == 0 ? part->end : part->unfolded);
+	fputs("<ul>", out);
+	for (size_t k = part->first; k < part->end; k++) {
+		if (k == fold) {
+			fputs("</ul>", out);
+			html_begin_fold(out, "earlier", part->title, false);
+			fprintf(out, "%zu more</summary><ul>", part->end - k);
+		}
+		report_doc_page_line(out, part, &lines[k],
+				     k + 1 < part->end && lines[k + 1].follows);
+	}
+	fputs(fold < part->end ? "</ul></details>\n" : "</ul>\n", out);
+}
+
 static void report_doc_put_html(const struct report_doc *doc, FILE *out)
 {
-	const struct report_doc_line *lines = doc->lines.items;
 	html_begin(out, doc->title);
 	html_optional(out, "<p class=\"dim\">", doc->span, "</p>\n");
 	html_optional(out, "<p>", doc->lead, "</p>\n");
 	VEC_FOREACH (const struct part, part, &doc->parts) {
-		const bool any = part->first < part->end;
 		if (!report_doc_has_content(part) && part->none == NULL)
 			continue;
 		html_optional(out, "<h2>", part->title, "</h2>\n");
 		grid_html_table(out, &part->table);
-		fputs(any ? "<ul>" : "", out);
-		for (size_t k = part->first; k < part->end; k++)
-			report_doc_page_line(out, part, &lines[k],
-					     k + 1 < part->end && lines[k + 1].follows);
-		if (any)
-			fputs("</ul>\n", out);
+		if (part->first < part->end)
+			report_doc_page_lines(out, part, doc->lines.items);
 		else if (!report_doc_has_content(part))
 			html_between(out, "<p class=\"dim\">", part->none, "</p>\n");
 		html_optional(out, "<p class=\"dim\">", part->more, "</p>\n");

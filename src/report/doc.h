@@ -72,6 +72,9 @@ struct report_doc_line *report_doc_line(struct report_doc *doc, int64_t at_ms, c
 /* Puts a table at the top of the last part, which must have no lines yet. Frees it later. */
 void report_doc_table(struct report_doc *doc, struct grid grid);
 
+/* In HTML, folds all but the first lines of the last part. None of them may follow from another. */
+void report_doc_fold(struct report_doc *doc, size_t unfolded);
+
 /* Copies a text that stands below the lines of the part. */
 void report_doc_more(struct report_doc *doc, const char *fmt, ...) PRINTF_LIKE(2, 3);
 

@@ -243,9 +243,8 @@ static void grid_begin_fold(FILE *out, const struct grid *grid)
 	size_t wrong = 0;
 	VEC_FOREACH (const struct row, row, &grid->rows)
 		wrong += mark_is_wrong(row->mark);
-	fprintf(out, "<details class=\"part\"%s><summary><h2>",
-		wrong > 0 && grid->rows.count <= UNFOLDED_MOST ? " open" : "");
-	html_text(out, grid->title);
+	html_begin_fold(out, "part", grid->title, wrong > 0 && grid->rows.count <= UNFOLDED_MOST);
+	html_between(out, "<h2>", grid->title, "");
 	fprintf(out, ": %zu", grid->rows.count + grid->left_out);
 	if (wrong > 0)
 		fprintf(out, ", %zu not OK", wrong);

@@ -85,9 +85,8 @@ static const char style[] =
 	".tile.warning .is{font-weight:600;color:#8a4b00}\n"
 	".tile p{flex:0 0 100%;margin:0}\n"
 	".tile p{color:#59636e}\n"
-	".tile a{font-weight:700;color:inherit;text-decoration:none}\n"
+	".tile a{font-weight:700}\n"
 	".tile a::after{content:\"\";position:absolute;inset:0}\n"
-	".tile a:hover{text-decoration:underline}\n"
 	".tile details{flex:0 0 100%}\n"
 	".tile details a{margin:0 .5rem 0 0;font-weight:400}\n"
 	".tile details a::after{content:none}\n"
@@ -109,6 +108,7 @@ static const char style[] =
 	".legend{margin:.4rem 0 0;font-size:.85rem}\n"
 	".past li,.past li li{padding:.3rem 0 .3rem 3.4rem;font-size:.9rem}\n"
 	".past time{float:left;margin-left:-3.4rem;color:#59636e;font-variant-numeric:tabular-nums}\n"
+	".past a time{color:#0a5e9c;text-decoration:underline}\n"
 	".past .day{padding-left:0;color:#59636e}\n"
 	".past li li{padding-left:0}\n"
 	".past .mark{margin:0;min-width:1.3em}\n"
@@ -128,7 +128,6 @@ static const char style[] =
 	".matrix tr td:first-child{min-width:9.5em;padding:.1rem .6rem .1rem 1.1em;font-weight:600;overflow-wrap:anywhere}\n"
 	".matrix td[data-title=state]{padding-left:0}\n"
 	".matrix td>.mark{min-width:1.1em;margin-left:-1.1em}\n"
-	".matrix a{text-decoration:none}\n"
 	"figure{display:inline-block;width:15rem;max-width:100%;margin:.4rem 1rem .4rem 0}\n"
 	"figcaption{font-size:.9rem}\n"
 	"svg{display:block;width:100%;height:3rem;border-bottom:1px solid #d5dae0}\n"
@@ -193,7 +192,7 @@ static const char style[] =
 	".now,.tile,article:target{background:#1c2025}\n"
 	".now,.tile,th,td,tr,li,svg,.others,.part{border-color:#343b43}\n"
 	"code{background:#2a3037}\n"
-	"a,.earlier>summary,.mark.info,.overall.busy{color:#7cc4f5}\n"
+	"a,.past a time,.earlier>summary,.mark.info,.overall.busy{color:#7cc4f5}\n"
 	"h2,th,dt,td:not(:first-child)::before,.mark.off,.dim,header p,.tile .is,.tile p,.past time,.past .day{color:#a3acb6}\n"
 	".mark.ok,.overall.ok,.overall.info{color:#6fce87}\n"
 	".mark.unknown,.overall.unknown{color:#d3a4f0}\n"
@@ -211,6 +210,7 @@ static const char style[] =
 	".month .gap{fill:#1c2025;stroke:#7d8590}\n"
 	"}\n"
 	"@media print{\n"
+	HTML_UNFOLDED
 	"html{font-size:10pt}\n"
 	"body{padding:0 2px;background:none}\n"
 	".board{display:block}\n"
@@ -221,8 +221,8 @@ static const char style[] =
 	"table{font-size:.78rem}\n"
 	".matrix th,.matrix tr td{white-space:normal;overflow-wrap:anywhere}\n"
 	".live .copy{display:none}\n"
-	"tr,li,figure,.now{break-inside:avoid}\n"
-	"h2{break-after:avoid}\n"
+	"tr,li:not(:has(ul)),figure,.now{break-inside:avoid}\n"
+	"h2,summary{break-after:avoid}\n"
 	"}\n";
 /* clang-format on */
 
@@ -317,6 +317,12 @@ void html_textf(FILE *out, const char *fmt, ...)
 		html_text(out, text);
 	va_end(args);
 	free(text);
+}
+
+void html_begin_fold(FILE *out, const char *class, const char *key, bool is_open)
+{
+	fprintf(out, "<details class=\"%s\" data-key=\"", class);
+	html_between(out, "", key, is_open ? "\" open><summary>" : "\"><summary>");
 }
 
 void html_command(FILE *out, const char *command)

@@ -6,12 +6,16 @@
 
 #pragma once
 
+#include <stdbool.h>
 #include <stdio.h>
 
 #include "base/attr.h"
 #include "model/severity.h"
 
 struct arena;
+
+/* The CSS rule for paper, where nobody can open a fold. */
+#define HTML_UNFOLDED "details::details-content{content-visibility:visible}\n"
 
 /* Begins a page. html_begin() also writes the title as a heading, html_head() does not. */
 void html_begin(FILE *out, const char *title);
@@ -31,6 +35,10 @@ void html_textf(FILE *out, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* Writes escaped text as a link. `href` is escaped for an attribute already. */
 void html_link(FILE *out, const char *href, const char *text);
+
+/* Begins a <details> element and its <summary>. A live page remembers by the key what the viewer has
+ * opened, so it must not change with the content. `class` may be "". */
+void html_begin_fold(FILE *out, const char *class, const char *key, bool is_open);
 
 /* Writes a command that a narrow page does not break at its hyphens. On a live page it has a copy button. */
 void html_command(FILE *out, const char *command);

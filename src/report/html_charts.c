@@ -115,10 +115,10 @@ static bool html_charts_put_day(FILE *out, const struct day *day)
 		int64_t most = html_charts_find_most(sessions);
 		if (most == 0 || piece_ms <= 0)
 			continue;
-		if (count++ == 0)
-			fputs("<details class=\"part\"><summary><h2>Sessions in the last 24 "
-			      "hours</h2></summary>\n",
-			      out);
+		if (count++ == 0) {
+			html_begin_fold(out, "part", "sessions", false);
+			fputs("<h2>Sessions in the last 24 hours</h2></summary>\n", out);
+		}
 		html_between(out, "<figure><figcaption>", sessions->service, " ");
 		fprintf(out, "<span class=\"dim\">up to %" PRId64 "/min</span>",
 			(most * 60000 + piece_ms - 1) / piece_ms);
@@ -143,10 +143,10 @@ void html_charts(FILE *out, const struct world_cluster *wc)
 		if (row == NULL || row->sessions == NULL || row->sessions->count < 2 ||
 		    html_charts_is_flat(row->sessions) || count == CHARTS_MOST)
 			continue;
-		if (count++ == 0)
-			fputs("<details class=\"part\"><summary><h2>Recent "
-			      "sessions</h2></summary>\n",
-			      out);
+		if (count++ == 0) {
+			html_begin_fold(out, "part", "sessions", false);
+			fputs("<h2>Recent sessions</h2></summary>\n", out);
+		}
 		html_charts_put_chart(out, proxy, row->sessions);
 	}
 	if (count > 0)

@@ -86,8 +86,8 @@ static void html_clusters_put_groups(FILE *out, const struct world *world,
 		const struct cluster_group *group = &groups->items[g];
 		if (group->is_down != down)
 			continue;
-		fprintf(out, "<li class=\"tile %s\"><details><summary>",
-			down ? html_class(group->mark) : "");
+		fprintf(out, "<li class=\"tile %s\">", down ? html_class(group->mark) : "");
+		html_begin_fold(out, "", arena_printf(arena, "group %s", group->name), false);
 		if (down)
 			html_mark(out, group->mark);
 		html_between(out, "<b>", group->name, "</b> ");
@@ -129,7 +129,7 @@ void html_cluster_tiles(FILE *out, const struct world *world, const size_t *orde
 			const char *const *hrefs, struct arena *arena)
 {
 	bool large = true; /* clusters that are OK have smaller tiles, in a list of their own */
-	fputs("<section><h2>Clusters: ", out);
+	fputs("<section data-key=\"clusters\"><h2>Clusters: ", out);
 	html_clusters_put_counts(out, world, arena);
 	fputs("</h2>\n", out);
 	if (world->count > CLUSTERS_MOST || (world->count > WORLD_FEW && groups_are_named(world))) {

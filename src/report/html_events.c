@@ -6,6 +6,7 @@
 #include "report/html_parts.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/clock.h"
 #include "diagnosis/changes/events.h"
@@ -149,17 +150,25 @@ static bool html_events_has_below(const struct world_cluster *wc, const struct e
 	return false;
 }
 
+/* This identifies a group, whose head and text change while it grows. */
+static int64_t html_events_began_ms(const struct world_cluster *wc, const struct event_fold *group)
+{
+	return MIN(event_rows_at(wc->events, group->row).event->wall_ms,
+		   event_rows_at(wc->events, group->end - 1).event->wall_ms);
+}
+
 static void html_events_put_group(FILE *out, const struct world_cluster *wc,
 				  const struct html_links *links, const struct event_fold *group,
 				  int64_t now_ms)
 {
-	const bool folds = html_events_has_below(wc, group);
-	fputs(folds ? "<li><details><summary>" : "<li>", out);
-	html_events_put_event(out, wc, links, group->head, true, now_ms);
-	if (!folds) {
+	fputs("<li>", out);
+	if (!html_events_has_below(wc, group)) {
+		html_events_put_event(out, wc, links, group->head, true, now_ms);
 		fputs("</li>\n", out);
 		return;
 	}
+	html_begin_fold(out, "", CLOCK_RFC3339(html_events_began_ms(wc, group)), false);
+	html_events_put_event(out, wc, links, group->head, true, now_ms);
 	fputs("</summary>\n<ul>\n", out);
 	html_events_put_below(out, wc, links, group, now_ms);
 	fputs("</ul></details></li>\n", out);
@@ -177,10 +186,11 @@ static void html_events_put_groups(FILE *out, const struct world_cluster *wc,
 		row = group.end;
 		if (html_events_is_own(wc, group.head))
 			continue;
-		if (groups++ == GROUPS_FIRST)
-			fputs("</ul>\n<details class=\"earlier\"><summary>Earlier</summary>\n"
-			      "<ul class=\"past\">\n",
-			      out);
+		if (groups++ == GROUPS_FIRST) {
+			fputs("</ul>\n", out);
+			html_begin_fold(out, "earlier", "earlier events", false);
+			fputs("Earlier</summary>\n<ul class=\"past\">\n", out);
+		}
 		html_events_put_day(out, event_rows_at(wc->events, group.head).event->wall_ms, day);
 		html_events_put_group(out, wc, links, &group, now_ms);
 	}

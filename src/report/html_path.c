@@ -42,9 +42,10 @@ static void html_path_put_all(FILE *out, const struct world_cluster *wc, struct 
 		return;
 	fprintf(out, "<dt>Path%s</dt><dd class=\"path\">", services.count > 1 ? "s" : "");
 	for (size_t i = 0; i < services.count; i++) {
-		if (folds && i == UNFOLDED_MOST)
-			fprintf(out, "<details><summary>%zu more paths</summary>",
-				services.count - i);
+		if (folds && i == UNFOLDED_MOST) {
+			html_begin_fold(out, "", "paths", false);
+			fprintf(out, "%zu more paths</summary>", services.count - i);
+		}
 		html_path_put(out, wc, services.items[i], arena);
 	}
 	fputs(folds ? "</details></dd>\n" : "</dd>\n", out);

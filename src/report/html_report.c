@@ -220,7 +220,8 @@ static void html_report_put_facts(FILE *out, const struct world_cluster *wc,
 	size_t count = wc->cluster == NULL ? 0 : facts_make(wc, arena, facts);
 	if (count == 0)
 		return;
-	fputs("<details class=\"part\"><summary><h2>At a glance</h2></summary>\n<dl>\n", out);
+	html_begin_fold(out, "part", "facts", false);
+	fputs("<h2>At a glance</h2></summary>\n<dl>\n", out);
 	for (size_t i = 0; i < count; i++) {
 		html_between(out, "<dt>", facts[i].label, "</dt><dd>");
 		if (mark_severity(facts[i].mark) > SEVERITY_INFO)

@@ -14,9 +14,11 @@
 #include "report/html_links.h"
 #include "report/tables/tile.h"
 
-/* If there are more entities, those that are not OK come first, and the ones without room are
- * counted. */
-#define TILES_MOST 24
+/* If there are more entities, those that are not OK come first, and the others are folded. */
+#define TILES_FIRST 24
+
+/* Beyond this, all but services are only counted: a cluster can have 20,000 resources. */
+#define TILES_MOST 128
 
 /* From this number on, entities that are wrong in the same way share a tile: most often they have
  * one cause. */
@@ -28,18 +30,20 @@ static const struct html_tiles_kind {
 	const char *recorded; /* the kind in a recording; NULL: not recorded */
 	struct tile_set (*make)(const struct world_cluster *wc, int64_t now_ms,
 				struct arena *arena);
+	size_t most; /* in one list */
 	bool folds; /* entities that are OK are folded */
 } kinds[] = {
-	[HTML_NODE] = { "Nodes", "nodes", "node", tile_nodes, false },
-	[HTML_SERVICE] = { "Services", "services", "service", tile_services, false },
+	[HTML_NODE] = { "Nodes", "nodes", "node", tile_nodes, TILES_MOST, false },
+	[HTML_SERVICE] = { "Services", "services", "service", tile_services, SIZE_MAX, false },
 	[HTML_APPLICATION] = { "Applications", "applications", "application", tile_applications,
-			       false },
-	[HTML_RESOURCE] = { "Resources", "resources", NULL, tile_resources, true },
+			       TILES_MOST, false },
+	[HTML_RESOURCE] = { "Resources", "resources", NULL, tile_resources, TILES_MOST, true },
 };
 
 /* The tiles of a kind while they are written. */
 struct html_tiles {
 	FILE *out;
+	struct arena *arena;
 	const struct world_cluster *wc;
 	const struct html_links *links;
 	enum html_kind kind;
@@ -65,8 +69,9 @@ static void html_tiles_mark_stale(struct tile_set *set)
 	}
 }
 
-static void html_tiles_count_alike(struct html_tiles *tiles, struct arena *arena)
+static void html_tiles_count_alike(struct html_tiles *tiles)
 {
+	struct arena *arena = tiles->arena;
 	const struct tile_set *set = &tiles->set;
 	tiles->states = arena_array(arena, set->count, sizeof(*tiles->states));
 	for (size_t i = 0; i < set->count; i++) {
@@ -140,96 +145,126 @@ static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 		html_between(tiles->out, "<p>", least->name, " has the lowest availability</p>");
 }
 
-/* Ends a list of tiles with the number of entities that had no room. */
-static void html_tiles_end(FILE *out, size_t left_out, const char *end)
+/* A list of tiles while it is written. Its first ones are visible, and the rest is folded. */
+struct html_tiles_list {
+	const char *key; /* of that fold */
+	size_t left; /* entities that it does not have yet */
+	size_t count; /* of its tiles */
+};
+
+static struct html_tiles_list html_tiles_begin(FILE *out, const char *key, size_t entities)
 {
-	if (left_out > 0)
-		fprintf(out, "<li class=\"tile dim\">and %zu more</li>\n", left_out);
-	fprintf(out, "</ul>%s", end);
+	fputs("<ul class=\"tiles\">\n", out);
+	return (struct html_tiles_list){ .key = key, .left = entities };
+}
+
+/* Call it before each tile. False if the list is full. */
+static bool html_tiles_make_room(const struct html_tiles *tiles, struct html_tiles_list *list,
+				 size_t entities)
+{
+	if (list->count == kinds[tiles->kind].most)
+		return false;
+	if (list->count++ == TILES_FIRST) {
+		fputs("</ul>", tiles->out);
+		html_begin_fold(tiles->out, "earlier",
+				arena_printf(tiles->arena, "more %s", list->key), false);
+		fprintf(tiles->out, "%zu more</summary>\n<ul class=\"tiles\">\n", list->left);
+	}
+	list->left -= entities;
+	return true;
+}
+
+static void html_tiles_end(FILE *out, const struct html_tiles_list *list, const char *end)
+{
+	if (list->left > 0)
+		fprintf(out, "<li class=\"tile dim\">and %zu more: see holter status</li>\n",
+			list->left);
+	fprintf(out, "</ul>%s%s", list->count > TILES_FIRST ? "</details>" : "", end);
 }
 
 /* Writes one tile for all entities in the same state. */
 static void html_tiles_put_alike(const struct html_tiles *tiles, size_t first, size_t count)
 {
 	const struct tile *tile = &tiles->set.items[first];
-	size_t put = 0;
-	fprintf(tiles->out, "<li class=\"tile alike %s\"><details><summary>",
-		html_class(tile->mark));
+	const char *word = kinds[tiles->kind].word;
+	const char *key = arena_printf(tiles->arena, "%s %s", word, html_class(tile->mark));
+	fprintf(tiles->out, "<li class=\"tile alike %s\">", html_class(tile->mark));
+	html_begin_fold(tiles->out, "", key, false);
 	html_tiles_put_sign(tiles->out, tile);
 	fprintf(tiles->out, "<b>%s%zu %s</b> ", count == tiles->set.count ? "all " : "", count,
-		kinds[tiles->kind].word);
-	html_between(tiles->out, "<span class=\"is\">", tile->word,
-		     "</span></summary>\n<ul class=\"tiles\">\n");
-	for (size_t i = first; i < tiles->set.count && put < TILES_MOST; i++) {
-		if (!html_tiles_is_like(tiles, i, first))
-			continue;
-		html_tiles_put(tiles, &tiles->set.items[i]);
-		put++;
+		word);
+	html_between(tiles->out, "<span class=\"is\">", tile->word, "</span></summary>\n");
+	struct html_tiles_list list = html_tiles_begin(tiles->out, key, count);
+	for (size_t i = first; i < tiles->set.count; i++) {
+		if (html_tiles_is_like(tiles, i, first) && html_tiles_make_room(tiles, &list, 1))
+			html_tiles_put(tiles, &tiles->set.items[i]);
 	}
-	html_tiles_end(tiles->out, count - put, "</details>");
+	html_tiles_end(tiles->out, &list, "</details>");
 	html_tiles_put_least(tiles, first);
 	fputs("</li>\n", tiles->out);
 }
 
 enum html_tiles_part { TILES_ALL, TILES_WRONG, TILES_WELL };
 
-/* Writes a part of the tiles while there is room. Returns how many entities they stand for. */
-static size_t html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part part, size_t room)
+static void html_tiles_put_part(struct html_tiles *tiles, enum html_tiles_part part,
+				struct html_tiles_list *list)
 {
 	struct map put = { 0 };
-	size_t shown = 0;
-	for (size_t i = 0; i < tiles->set.count && room > 0; i++) {
+	for (size_t i = 0; i < tiles->set.count; i++) {
 		const struct tile *tile = &tiles->set.items[i];
 		const size_t alike = html_tiles_alike(tiles, i);
 		if (part != TILES_ALL && html_tiles_is_wrong(tile) != (part == TILES_WRONG))
 			continue;
 		if (alike > 0 && !map_add(&put, tiles->states[i], i))
 			continue;
+		if (!html_tiles_make_room(tiles, list, MAX(alike, 1)))
+			break;
 		if (alike > 0)
 			html_tiles_put_alike(tiles, i, alike);
 		else
 			html_tiles_put(tiles, tile);
-		shown += alike > 0 ? alike : 1;
-		room--;
 	}
 	map_done(&put);
-	return shown;
 }
 
 /* If all tiles fit, each keeps its place, so that users find it again. */
 static void html_tiles_put_all(struct html_tiles *tiles)
 {
-	const size_t count = tiles->set.count;
-	fprintf(tiles->out, "<section><h2>%s</h2>\n<ul class=\"tiles\">\n",
-		kinds[tiles->kind].title);
-	size_t shown = html_tiles_put_part(tiles, count <= TILES_MOST ? TILES_ALL : TILES_WRONG,
-					   TILES_MOST);
-	if (count > TILES_MOST && shown < TILES_MOST)
-		shown += html_tiles_put_part(tiles, TILES_WELL, TILES_MOST - shown);
-	html_tiles_end(tiles->out, count - shown, "</section>\n");
+	const char *title = kinds[tiles->kind].title;
+	fprintf(tiles->out, "<section><h2>%s</h2>\n", title);
+	struct html_tiles_list list = html_tiles_begin(tiles->out, title, tiles->set.count);
+	if (tiles->set.count <= TILES_FIRST) {
+		html_tiles_put_part(tiles, TILES_ALL, &list);
+	} else {
+		html_tiles_put_part(tiles, TILES_WRONG, &list);
+		html_tiles_put_part(tiles, TILES_WELL, &list);
+	}
+	html_tiles_end(tiles->out, &list, "</section>\n");
 }
 
 /* Writes the entities that are wrong, and the others folded. */
 static void html_tiles_put_folded(struct html_tiles *tiles)
 {
+	const struct html_tiles_kind *kind = &kinds[tiles->kind];
 	size_t wrong = 0;
 	for (size_t i = 0; i < tiles->set.count; i++)
 		wrong += html_tiles_is_wrong(&tiles->set.items[i]);
 	const size_t well = tiles->set.count - wrong;
 	if (wrong > 0) {
-		fprintf(tiles->out, "<section><h2>%s: %zu not OK</h2>\n<ul class=\"tiles\">\n",
-			kinds[tiles->kind].title, wrong);
-		const size_t shown = html_tiles_put_part(tiles, TILES_WRONG, TILES_MOST);
-		html_tiles_end(tiles->out, wrong - shown, "</section>\n");
+		fprintf(tiles->out, "<section data-key=\"%s\"><h2>%s: %zu not OK</h2>\n",
+			kind->word, kind->title, wrong);
+		struct html_tiles_list list = html_tiles_begin(tiles->out, kind->word, wrong);
+		html_tiles_put_part(tiles, TILES_WRONG, &list);
+		html_tiles_end(tiles->out, &list, "</section>\n");
 	}
 	if (well == 0)
 		return;
-	fprintf(tiles->out,
-		"<details class=\"part\"><summary><h2>%s: %zu OK</h2></summary>\n"
-		"<ul class=\"tiles\">\n",
-		kinds[tiles->kind].title, well);
-	const size_t shown = html_tiles_put_part(tiles, TILES_WELL, TILES_MOST);
-	html_tiles_end(tiles->out, well - shown, "</details>\n");
+	const char *key = arena_printf(tiles->arena, "%s ok", kind->word);
+	html_begin_fold(tiles->out, "part", key, false);
+	fprintf(tiles->out, "<h2>%s: %zu OK</h2></summary>\n", kind->title, well);
+	struct html_tiles_list list = html_tiles_begin(tiles->out, key, well);
+	html_tiles_put_part(tiles, TILES_WELL, &list);
+	html_tiles_end(tiles->out, &list, "</details>\n");
 }
 
 void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_links *links,
@@ -237,6 +272,7 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 {
 	struct html_tiles tiles = {
 		.out = out,
+		.arena = arena,
 		.wc = wc,
 		.links = links,
 		.kind = kind,
@@ -245,7 +281,7 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 	if (tiles.set.count == 0)
 		return;
 	html_tiles_mark_stale(&tiles.set);
-	html_tiles_count_alike(&tiles, arena);
+	html_tiles_count_alike(&tiles);
 	if (kinds[kind].folds)
 		html_tiles_put_folded(&tiles);
 	else

@@ -33,7 +33,8 @@
 #include "report/report.h"
 #include "report/timeline.h"
 
-/* Limits of the page: events, actions of people, and lines of each other part. */
+/* Limits of the page: events, actions of people, and lines of each other part but the
+ * impact, which no other command lists. */
 #define EVENTS_MAX  10
 #define PERSONS_MAX 8
 #define LINES_MAX   8
@@ -183,7 +184,8 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 	const struct client_errors *failed = report->failed.items;
 	char name[256];
 	report_doc_part(doc, "Impact", "None known.");
-	for (size_t i = 0; i < incident->outage_count && i < LINES_MAX; i++) {
+	report_doc_fold(doc, LINES_MAX);
+	for (size_t i = 0; i < incident->outage_count; i++) {
 		const struct outage *outage = &incident->outages[i];
 		/* Services come first. The resource of one would give its name a second figure. */
 		const struct outage *first = FIND_BY(incident->outages, i + 1, name, outage->name);
@@ -207,14 +209,12 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 				over ? ", until " : ", not yet recovered",
 				over ? CLOCK_LOCAL(outage->to_ms, CLOCK_TIME) : "");
 	}
-	for (size_t i = 0; i < report->failed.count && i < LINES_MAX; i++) {
+	for (size_t i = 0; i < report->failed.count; i++) {
 		const char *text = client_errors_text(&failed[i], doc->arena);
 		if (text != NULL)
 			report_doc_line(doc, 0, "%s: %s, according to HAProxy", failed[i].service,
 					text);
 	}
-	if (incident->outage_count > LINES_MAX)
-		report_doc_more(doc, "%zu more", incident->outage_count - LINES_MAX);
 }
 
 /* Returns the command that lists all events of the incident. */

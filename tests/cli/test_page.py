@@ -272,6 +272,7 @@ class Chromium:
         self.buffer = b""
         self.count = 0
         self.asked = collections.defaultdict(set)  # URLs, by session
+        self.logged = collections.defaultdict(list)  # the browser's complaints, likewise
 
     def read(self):
         while b"\0" not in self.buffer:
@@ -289,6 +290,8 @@ class Chromium:
                 raise EOFError("the browser has ended")
             if message.get("method") == "Network.requestWillBeSent":
                 self.asked[message["sessionId"]].add(message["params"]["request"]["url"])
+            if message.get("method") == "Log.entryAdded":
+                self.logged[message["sessionId"]].append(message["params"]["entry"]["text"])
         return message.get("result", {})
 
     def close(self):
@@ -315,7 +318,9 @@ class Browser:
         self.target = self.chromium.call({}, "Target.createTarget", url="about:blank")
         self.session = self.chromium.call({}, "Target.attachToTarget", **self.target, flatten=True)
         self.asked = self.chromium.asked[self.session["sessionId"]]
+        self.logged = self.chromium.logged[self.session["sessionId"]]
         self.call("Network.enable")
+        self.call("Log.enable")
         self.call("Page.navigate", url=url)
 
     def call(self, method, **params):
@@ -399,7 +404,7 @@ class Screen(Written):
         self.assertEqual(letters[0], letters[1])
         self.assertGreater(letters[2], 1.3 * letters[1])
         sheets = base64.b64decode(browser.call("Page.printToPDF", paperWidth=8.27, paperHeight=11.69)["data"])
-        self.assertLessEqual(len(re.findall(rb"/Type\s*/Page\b", sheets)), 2)
+        self.assertIn(len(re.findall(rb"/Type\s*/Page\b", sheets)), (3, 4), "paper has the folded tables, too")
 
 
 @unittest.skipUnless(shutil.which("chromium"), "there is no chromium here")
@@ -423,11 +428,12 @@ class Live(Service):
 class Visit(Service):
     """A person looks at the live page."""
 
-    def visit(self, *args):
-        self.serve(*args)
+    def visit(self, *args, **options):
+        process = self.serve(*args, **options)
         self.browser = Browser(f"http://127.0.0.1:{self.port}/")
         self.addCleanup(self.browser.close)
         wait_until(lambda: "n1" in self.browser.text())
+        return process
 
     def click(self, selector):
         """As a person does, at its place on the screen."""
@@ -516,6 +522,19 @@ class Past(Visit):
         self.click(".tiles .tile > a")
         wait_until(lambda: "n1 node" in (self.browser.value("document.querySelector('article:target')?.innerText") or ""))
         self.follow("article:target li a", incident)
+
+    def test_the_availability_report_fits_a_phone_and_is_printed_whole(self):
+        self.record()
+        page = run("report", f"{self.folder.name}/rec/local", "--format=html", "--target=99.9").stdout
+        browser = Browser(f"file://{self.write('report.html', page)}")
+        self.addCleanup(browser.close)
+        browser.call("Emulation.setDeviceMetricsOverride", width=390, height=844, deviceScaleFactor=1, mobile=True)
+        wait_until(lambda: "Availability report" in browser.text())
+        self.assertLessEqual(browser.value("document.querySelector('[data-title=Target]').getBoundingClientRect().right"), 390)
+        folded = "document.querySelector('.appendix td').checkVisibility()"
+        self.assertFalse(browser.value(folded))
+        browser.call("Emulation.setEmulatedMedia", media="print")
+        self.assertTrue(browser.value(folded))
 
     def test_a_moment_without_an_incident_says_so(self):
         self.record()

@@ -60,7 +60,7 @@ class Series(Case):
                          [1000000, 750000, 4000, 1000, False])
         self.assertEqual(self.events(), [("warning", "clients of web: 500 of 2000 requests failed in 3m 20s")])
         row = r"web +100% +75\.000% .* missed +996 requests over"
-        for name, wanted in (("text", row), ("html", r">75\.000%</td><td class=\"missed\">"),
+        for name, wanted in (("text", row), ("html", r">75\.000%</td><td data-title=\"Target\" class=\"missed\">"),
                              ("csv", r"budget_used_s,served_percent,requests,requests_failed,requests_unreached\n.*,no,0\.300,0\.000,75\.000,4000,1000,0\n")):
             self.assertRegex(cli_case.run("report", self.recording, "--target=99.9", f"--format={name}").stdout, wanted)
 

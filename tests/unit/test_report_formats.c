@@ -166,7 +166,7 @@ static void related_events_are_one_group(void **state)
 	made.clusters[0].events = events;
 	char *text = report_text(&made.world, "html");
 	formats_cut_links(text);
-	const char *group = strstr(text, "<li><details><summary>");
+	const char *group = strstr(text, "<li><details");
 	assert_non_null(group);
 	const char *end = strstr(group, "</summary>");
 	const char *below = strstr(group, "link 0 down");

@@ -718,7 +718,8 @@ static void test_written(void **state)
 	assert_written(&judged, "text", NULL, "met     59s left (59%)\n");
 	judged.target_ppm = 999000;
 	assert_written(&judged, "html", NULL, "The 99.9% target was missed by web.");
-	assert_written(&judged, "html", NULL, ">missed</td><td class=\"number\">40s over<");
+	assert_written(&judged, "html", NULL,
+		       ">missed</td><td data-title=\"Error budget\" class=\"number\">40s over<");
 	assert_written(&judged, "csv", NULL, ",0,0,0,0.000,no,1.000,41.000\r\n");
 	assert_written(&judged, "json", NULL, "\"budget_used_ms\": 41000");
 	availability_done(&availability);

@@ -13,6 +13,11 @@ struct bytes;
 
 #define BODY_POLICY_SIZE 256
 
+/* For a page that includes its style, and has no script. */
+#define BODY_STATIC_POLICY \
+	"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; " \
+	"frame-ancestors 'none'"
+
 struct body {
 	unsigned references;
 	struct body *packed; /* the same in gzip, once a client has asked for it */

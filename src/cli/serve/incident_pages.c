@@ -32,11 +32,6 @@
 
 #define HTML "text/html; charset=utf-8"
 
-/* The page includes its style, and has no script. */
-#define POLICY \
-	"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; " \
-	"frame-ancestors 'none'"
-
 static const char waiting[] =
 	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta "
 	"http-equiv=\"refresh\" content=\"1\"><meta name=\"color-scheme\" content=\"light "
@@ -68,7 +63,7 @@ struct incident_pages *incident_pages_new(struct io *io)
 {
 	struct incident_pages *pages = xcalloc(1, sizeof(*pages));
 	pages->io = io;
-	pages->waiting = body_new(HTML, POLICY, waiting, strlen(waiting));
+	pages->waiting = body_new(HTML, BODY_STATIC_POLICY, waiting, strlen(waiting));
 	return pages;
 }
 
@@ -99,7 +94,7 @@ static struct body *incident_pages_make(const struct bytes *answer)
 	bytes_append(&whole, answer->data, head);
 	bytes_append_string(&whole, at == NULL ? "" : back);
 	bytes_append(&whole, answer->data + head, answer->len - head);
-	struct body *body = body_new(HTML, POLICY, whole.data, whole.len);
+	struct body *body = body_new(HTML, BODY_STATIC_POLICY, whole.data, whole.len);
 	bytes_done(&whole);
 	return body;
 }

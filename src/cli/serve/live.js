@@ -11,6 +11,9 @@ const LATE_MS = 3000;
 let tag = "";
 let heardAt = Date.now();
 let title = document.title;
+/* Whether the viewer has opened or closed a fold, by its key. A fold can move, or be gone for a while. */
+const chosen = new Map();
+let copied = null; /* the command on the clipboard */
 
 /* The key by which a node is found again after others were inserted before it. */
 function keyOf(node) {
@@ -18,23 +21,24 @@ function keyOf(node) {
 		return node.nodeName;
 	if (node.id !== "")
 		return node.id;
-	const names = node.matches("li, details, section") ? node.querySelector("a, summary, h2") : null;
-	return node.tagName + (names === null ? "" : names.textContent);
+	const name = node.matches("li, section:not([data-key], .now)") ? node.querySelector("details, a, h2") : null;
+	return node.tagName + (node.dataset.key ?? name?.dataset.key ?? name?.textContent ?? "");
 }
 
-/* The attribute "open" is kept, so that details stay unfolded. */
+/* An update can open a fold, but only the viewer closes one. */
 function updateAttributes(old, now) {
 	for (const { name } of Array.from(old.attributes)) {
 		if (!now.hasAttribute(name) && name !== "open")
 			old.removeAttribute(name);
 	}
 	for (const { name, value } of now.attributes) {
-		if (old.getAttribute(name) !== value && name !== "open")
+		if (old.getAttribute(name) !== value)
 			old.setAttribute(name, value);
 	}
 }
 
-/* A node loses the focus when it is moved, so obsolete nodes are removed first. */
+/* An element that is moved loses the focus, and an article closes. So obsolete nodes are removed first, text makes way for
+ * elements, and articles stay in any order. */
 function updateChildren(old, now) {
 	const left = new Map();
 	for (const child of old.childNodes) {
@@ -46,11 +50,13 @@ function updateChildren(old, now) {
 		nodes.forEach(node => node.remove());
 	let at = old.firstChild;
 	for (const [child, same] of pairs) {
+		while (same?.nodeType === Node.ELEMENT_NODE && at?.nodeType === Node.TEXT_NODE)
+			at = at.nextSibling;
 		if (same === undefined)
 			old.insertBefore(document.adoptNode(child), at);
 		else if (same === at)
 			at = at.nextSibling;
-		else
+		else if (same.nodeName !== "ARTICLE")
 			old.insertBefore(same, at);
 		if (same !== undefined)
 			update(same, child);
@@ -68,12 +74,21 @@ function update(old, now) {
 	updateChildren(old, now);
 }
 
+/* An event that the viewer has opened stays in sight when it moves into the fold of earlier ones. */
+function restoreChoices() {
+	for (const fold of Array.from(document.querySelectorAll("details")).reverse())
+		fold.open = chosen.get(fold.dataset.key) ?? (fold.open || fold.querySelector("details[open]") !== null);
+	for (const button of document.querySelectorAll(".copy"))
+		button.setAttribute("aria-label", button.previousElementSibling.textContent === copied ? "Copied" : "Copy");
+}
+
 function show(text) {
 	/* The style is that of the page; another one would need its own permission. */
 	const bare = text.replace(/<style[^]*?<\/style>/, "");
 	const now = new DOMParser().parseFromString(bare, "text/html");
 	title = document.title = now.title;
 	update(document.body, now.body);
+	restoreChoices();
 }
 
 /* Marks the page if the service is silent: old data must not look current. */
@@ -125,13 +140,18 @@ async function look() {
 function copy(button) {
 	getSelection().selectAllChildren(button.previousElementSibling);
 	if (document.execCommand("copy"))
-		button.setAttribute("aria-label", "Copied");
+		copied = button.previousElementSibling.textContent;
+	restoreChoices();
 }
 
 document.documentElement.classList.add("live");
 document.addEventListener("click", event => {
 	if (event.target.matches(".copy"))
 		copy(event.target);
+	/* The browser toggles the fold after this, also for a key. */
+	const control = event.target.closest("a, summary");
+	if (control?.matches("summary"))
+		chosen.set(control.parentElement.dataset.key, !control.parentElement.open);
 });
 document.addEventListener("keydown", event => {
 	if (event.key === "Escape" && location.hash !== "")

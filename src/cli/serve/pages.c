@@ -20,6 +20,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "cli/serve/body.h"
 #include "cli/serve/events_json.h"
@@ -27,6 +28,7 @@
 #include "cli/serve/live_script.h"
 #include "cli/serve/redacted.h"
 #include "config/cluster.h"
+#include "report/html.h"
 #include "report/html_report.h"
 #include "report/report.h"
 
@@ -466,7 +468,8 @@ static bool pages_fits_query(struct pages *pages, const struct kind *kind,
 	       pages_find_cluster(pages, query->path + strlen(kind->path), cluster);
 }
 
-struct body *pages_find(struct pages *pages, const struct server_query *query, unsigned *status)
+static struct body *pages_answer(struct pages *pages, const struct server_query *query,
+				 unsigned *status)
 {
 	bool health = strcmp(query->path, "/healthz") == 0;
 	size_t cluster = 0;
@@ -490,4 +493,32 @@ struct body *pages_find(struct pages *pages, const struct server_query *query, u
 				    : pages_get(pages, i, cluster);
 	return page != NULL ? page
 			    : pages_make_note(pages, status, 500, "cannot generate the page\n");
+}
+
+/* Turns the text of an error into a page with a way back. Returns `error` if that fails. */
+static struct body *pages_explain(struct pages *pages, struct body *error)
+{
+	struct slice text = { error->data, error->len };
+	const struct slice line = slice_take(&text, '\n');
+	struct bytes draft = { 0 };
+	FILE *out = body_open_draft(&draft);
+	if (out == NULL)
+		return error;
+	html_begin(out, "This page is not available");
+	fputs("<p>", out);
+	html_textf(out, "%.*s", (int)line.len, line.s);
+	fputs("</p>\n<nav><a href=\"/\">Current status</a></nav>\n", out);
+	html_end(out);
+	fclose(out);
+	body_drop(pages->note);
+	pages->note = body_from_draft("text/html; charset=utf-8", BODY_STATIC_POLICY, &draft);
+	return pages->note;
+}
+
+struct body *pages_find(struct pages *pages, const struct server_query *query, unsigned *status)
+{
+	struct body *page = pages_answer(pages, query, status);
+	return *status >= 400 && strstr(query->accept, "text/html") != NULL
+		       ? pages_explain(pages, page)
+		       : page;
 }

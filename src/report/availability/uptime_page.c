@@ -20,7 +20,7 @@
 #include "report/doc.h"
 #include "report/html.h"
 
-/* The rows that two sheets have room for. */
+/* Further rows are folded. */
 #define SERVICES_MOST  20
 #define INCIDENTS_MOST 10
 #define PLANNED_MOST   4
@@ -70,13 +70,25 @@ static const char style[] =
 	"summary{cursor:pointer}\n"
 	"footer{margin-top:1.7em;font-size:.85em}\n"
 	"footer p{margin:.2em 0}\n"
+	/* On a phone, a service's figures are lines below its name, each with its title. */
+	"@media screen and (max-width:48rem){\n"
+	"body{padding:1rem .75rem}\n"
+	"table:has(.bar),table:has(.bar)>*{display:block}\n"
+	"table:has(.bar) tr{display:flex;flex-wrap:wrap;padding:.3em 0;border-bottom:1px solid #dde1e6}\n"
+	"table:has(.bar) th:not(:has(.axis)){display:none}\n"
+	"table:has(.bar) th,table:has(.bar) .bar{flex:0 0 100%;padding-right:0}\n"
+	"table:has(.bar) tr>*{border:0;padding-block:.15em}\n"
+	"table:has(.bar) td:first-child{flex:1;white-space:normal;overflow-wrap:anywhere}\n"
+	"[data-title]::before{content:attr(data-title) \": \";color:#59636e;font-weight:400}\n"
+	"}\n"
 	"@page{margin:15mm}\n"
 	"@media print{\n"
 	"body{padding:0;max-width:none;font-size:9pt;line-height:1.3}\n"
 	".rows{overflow:visible}\n"
 	"tr{break-inside:avoid}\n"
 	"h2{break-after:avoid}\n"
-	".appendix details:not([open]),.appendix:not(:has([open])){display:none}\n"
+	HTML_UNFOLDED
+	".appendix{break-before:page}\n"
 	"}\n";
 /* clang-format on */
 
@@ -115,10 +127,18 @@ static void uptime_page_time(const struct uptime_page *page, int64_t at_ms)
 	uptime_page_cell(page, NULL, CLOCK_LOCAL(at_ms, CLOCK_DAY));
 }
 
-static void uptime_page_duration(const struct uptime_page *page, int64_t ms)
+/* A cell of a service or component, which a phone shows with the title of its column. */
+static void uptime_page_figure(const struct uptime_page *page, const char *title, const char *class,
+			       const char *text)
 {
-	uptime_page_cell(page, ms > 0 ? "number" : "number dim",
-			 uptime_phrase_duration(ms, page->arena));
+	fprintf(page->out, "<td data-title=\"%s\" class=\"%s\">", title, class);
+	html_between(page->out, "", text, "</td>");
+}
+
+static void uptime_page_duration(const struct uptime_page *page, const char *title, int64_t ms)
+{
+	uptime_page_figure(page, title, ms > 0 ? "number" : "number dim",
+			   uptime_phrase_duration(ms, page->arena));
 }
 
 /* `titles` is HTML. */
@@ -230,11 +250,12 @@ static void uptime_page_begin_entities(const struct uptime_page *page, const cha
 static void uptime_page_figures(const struct uptime_page *page,
 				const struct availability_entity *entity)
 {
-	uptime_page_cell(page, "number name", uptime_phrase_available(entity, page->arena));
+	uptime_page_figure(page, "Available", "number name",
+			   uptime_phrase_available(entity, page->arena));
 	uptime_page_timeline(page, entity);
-	uptime_page_duration(page, availability_lost_ms(entity, false));
-	uptime_page_duration(page, uptime_longest_ms(entity));
-	uptime_page_duration(page, availability_lost_ms(entity, true));
+	uptime_page_duration(page, "Unplanned", availability_lost_ms(entity, false));
+	uptime_page_duration(page, "Longest outage", uptime_longest_ms(entity));
+	uptime_page_duration(page, "Planned", availability_lost_ms(entity, true));
 }
 
 static void uptime_page_service_table(const struct uptime_page *page,
@@ -254,12 +275,14 @@ static void uptime_page_service_table(const struct uptime_page *page,
 		uptime_page_cell(page, "name", services[i]->name);
 		uptime_page_figures(page, services[i]);
 		if (has_requests)
-			uptime_page_cell(page, "number name",
-					 uptime_phrase_served(services[i], page->arena));
+			uptime_page_figure(page, "Requests served", "number name",
+					   uptime_phrase_served(services[i], page->arena));
 		if (target_ppm > 0) {
 			const char *met = uptime_phrase_met(budget);
-			uptime_page_cell(page, budget.met == TRI_UNKNOWN ? "dim" : met, met);
-			uptime_page_cell(page, "number", uptime_phrase_budget(budget, page->arena));
+			uptime_page_figure(page, "Target", budget.met == TRI_UNKNOWN ? "dim" : met,
+					   met);
+			uptime_page_figure(page, "Error budget", "number",
+					   uptime_phrase_budget(budget, page->arena));
 		}
 		fputs("</tr>\n", page->out);
 	}
@@ -305,7 +328,8 @@ static void uptime_page_components(const struct uptime_page *page)
 		html_between(page->out, "", entities[i]->name, "</td>");
 		uptime_page_figures(page, entities[i]);
 		fprintf(page->out,
-			"<td class=\"number\">%zu</td><td class=\"number\">%zu</td></tr>\n",
+			"<td data-title=\"Failovers\" class=\"number\">%zu</td>"
+			"<td data-title=\"Moves\" class=\"number\">%zu</td></tr>\n",
 			entities[i]->failovers, entities[i]->moves);
 	}
 	if (first < count)
