@@ -26,6 +26,7 @@
 #include "history/archives/saved_history.h"
 #include "history/incident/client_errors.h"
 #include "history/incident/incident_link.h"
+#include "history/incident/incident_trends.h"
 #include "history/outages/incident_log.h"
 #include "history/recording/numbers.h"
 #include "model/day.h"
@@ -188,6 +189,11 @@ static void incident_add_traffic(void *user, UNUSED const char *haproxy,
 	}
 }
 
+static const struct saved_history *incident_recording(const struct wish *wish)
+{
+	return wish->recording != NULL ? wish->recording : wish->saved;
+}
+
 /* Finds the clients' errors during the incident, if `holter record` recorded them. */
 static void incident_find_failed(const struct settings *settings, const struct wish *wish,
 				 const struct incident *incident, struct incident_report *report)
@@ -195,8 +201,8 @@ static void incident_find_failed(const struct settings *settings, const struct w
 	const int64_t to_ms = incident->to_ms == CLOCK_UNKNOWN ? report->now_ms : incident->to_ms;
 	struct counts counts = { .arena = settings->arena };
 	const struct numbers_taker taker = { .traffic = incident_add_traffic, .user = &counts };
-	saved_history_read_numbers(wish->recording != NULL ? wish->recording : wish->saved,
-				   incident->from_ms - FAILED_BEFORE_MS, to_ms + LATE_MS, &taker);
+	saved_history_read_numbers(incident_recording(wish), incident->from_ms - FAILED_BEFORE_MS,
+				   to_ms + LATE_MS, &taker);
 	report->failed = client_errors_find(counts.items.items, counts.items.count,
 					    incident->from_ms, to_ms);
 	vec_done(&counts.items);
@@ -221,6 +227,9 @@ static bool incident_choose(const struct settings *settings, const struct wish *
 				 CLOCK_LOCAL(at_ms, CLOCK_STAMP));
 	incident_find_problems(settings, wish, report);
 	incident_find_failed(settings, wish, report->incident, report);
+	report->trends =
+		incident_trends_read(incident_recording(wish), report->incidents, report->incident,
+				     &report->failed, report->now_ms, settings->arena);
 	return true;
 }
 

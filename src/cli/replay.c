@@ -92,7 +92,9 @@ static struct saved_history *replay_fetch_history(const struct settings *setting
 		return NULL;
 	if (settings->clusters[0].follow != NULL)
 		return chosen_history(settings, MIN(now_ms - FETCHED_MS, at_ms - BEFORE_MS), err);
-	if (isatty(STDOUT_FILENO) && puts("holter: reading the history from the nodes") != EOF)
+	/* A live console says so on its own screen. */
+	if (isatty(STDOUT_FILENO) && !settings_bool(settings, OPT_ESC_ENDS) &&
+	    puts("holter: reading the history from the nodes") != EOF)
 		fflush(stdout);
 	struct saved_history *saved = chosen_history(settings, at_ms - BEFORE_MS, err);
 	if (saved == NULL || saved->from_ms != CLOCK_UNKNOWN)

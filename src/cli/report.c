@@ -27,6 +27,7 @@
 #include "history/index/index_counters.h"
 #include "history/recording/numbers.h"
 #include "history/timeline/audit_read.h"
+#include "history/timeline/past_trends.h"
 #include "report/availability/uptime_phrases.h"
 #include "report/availability/uptime_report.h"
 #include "report/report.h"
@@ -177,6 +178,11 @@ static void report_add_details(const struct settings *settings, const struct sav
 	if (is_json)
 		report->sessions = numbers_read_sessions(&counters, report->from_ms, report->to_ms,
 							 settings->arena);
+	/* Consoles plot a day. They also ask for a month, which has no plot to pay for. */
+	if (is_json && report->to_ms - report->from_ms <= CLOCK_DAY_MS + CLOCK_HOUR_MS) {
+		const struct trend day = trend_make(report->to_ms, CLOCK_DAY_MS, TREND_BUCKETS);
+		report->trends = past_trends_read(&counters, &day, report->to_ms, settings->arena);
+	}
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
 	const char *own = replay_state_cluster_name(saved, settings->arena);
 	const char *recorded = is_json ? report->availability->cluster : own;

@@ -466,6 +466,7 @@ static void console_on_past_ended(void *user, int status, const char *text)
 {
 	struct console *console = user;
 	static const char prefix[] = "holter: ";
+	screen_message(console->screen, "%s", "");
 	if (status == EXIT_SUCCESS)
 		console->leaves = true; /* with the next frame, since an action may be running */
 	else if (status != CONSOLE_LIVE && text[0] != '\0')
@@ -495,6 +496,7 @@ static bool console_open_past(struct console *console, const struct world *world
 	const char *const first[] = { "holter", "replay", "--esc-ends", at, watched, recording };
 	const char *const *argv = settings_pass_on(console->settings, FOR_REPLAY, cluster->config,
 						   first, ARRAY_SIZE(first), arena);
+	screen_message(console->screen, "loading the history; Ctrl+C cancels");
 	bool ok = display_lend(console->display, argv, node_hosts_list_logins(cluster, arena),
 			       console_on_past_ended, console, err);
 	arena_free(arena);

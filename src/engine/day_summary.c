@@ -116,6 +116,38 @@ static void day_summary_read_sessions(struct day *day, const json_t *list, struc
 	}
 }
 
+static float day_summary_number(const json_t *list, size_t index)
+{
+	return (float)json_integer_value(json_array_get(list, index));
+}
+
+static struct trend_counts day_summary_read_step(const json_t *step)
+{
+	const float requests = day_summary_number(step, 1);
+	const float timed = json_is_integer(json_array_get(step, 3)) ? requests : 0;
+	return (struct trend_counts){ day_summary_number(step, 0), requests,
+				      day_summary_number(step, 2), timed,
+				      timed * day_summary_number(step, 3) };
+}
+
+static void day_summary_read_trends(struct day_trends *all, const json_t *list, struct arena *arena)
+{
+	size_t index;
+	const json_t *item;
+	all->items = arena_array(arena, json_array_size(list), sizeof(*all->items));
+	json_array_foreach(list, index, item)
+	{
+		struct day_trend *own = &all->items[all->count];
+		own->service = arena_strdup(arena, day_summary_text(item, "service"));
+		own->trend.step_ms = json_integer_value(json_object_get(item, "step_ms"));
+		own->trend.count = TREND_BUCKETS;
+		for (size_t i = 0; i < TREND_BUCKETS; i++)
+			own->trend.buckets[i].counts = day_summary_read_step(
+				json_array_get(json_object_get(item, "steps"), i));
+		all->count += day_summary_time(item, "from", &own->trend.from_ms);
+	}
+}
+
 struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, struct arena *arena)
 {
 	json_t *report = json_loadb(text, len, 0, NULL);
@@ -142,6 +174,7 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	day_summary_add_spans(&day->not_recorded, not_recorded, DAY_UNKNOWN, arena);
 	if (has_from)
 		day_summary_read_sessions(day, json_object_get(report, "sessions"), arena);
+	day_summary_read_trends(&day->trends, json_object_get(report, "traffic"), arena);
 	json_decref(report);
 	return day;
 }

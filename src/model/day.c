@@ -11,6 +11,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/find_text.h"
+
 const struct day_entity *day_find(const struct day *day, const char *kind, const char *name)
 {
 	for (size_t i = 0; day != NULL && kind != NULL && i < day->entity_count; i++) {
@@ -19,6 +21,12 @@ const struct day_entity *day_find(const struct day *day, const char *kind, const
 			return entity;
 	}
 	return NULL;
+}
+
+const struct trend *day_find_trend(const struct day_trends *trends, const char *service)
+{
+	const struct day_trend *found = FIND_BY(trends->items, trends->count, service, service);
+	return found == NULL ? NULL : &found->trend;
 }
 
 const char *day_availability(const struct day_entity *entity, char out[static 32])

@@ -12,6 +12,7 @@
 
 #include "base/clock.h"
 #include "model/severity.h"
+#include "model/trend.h"
 
 #define DAY_MONTH    30
 #define DAY_MONTH_MS (DAY_MONTH * CLOCK_DAY_MS)
@@ -51,6 +52,16 @@ struct day_sessions {
 	int64_t counts[DAY_POINTS]; /* -1: not known */
 };
 
+struct day_trend {
+	const char *service;
+	struct trend trend;
+};
+
+struct day_trends {
+	struct day_trend *items;
+	size_t count;
+};
+
 struct day {
 	int64_t to_ms; /* its end */
 	int64_t length_ms; /* CLOCK_DAY_MS or DAY_MONTH_MS */
@@ -60,6 +71,7 @@ struct day {
 	int64_t from_ms; /* start of `sessions`, since the recording may be younger than the day */
 	struct day_sessions *sessions; /* by name */
 	size_t session_count;
+	struct day_trends trends; /* of a day; a month has none */
 };
 
 static inline int64_t day_span_ms(const struct day_span *span)
@@ -69,6 +81,9 @@ static inline int64_t day_span_ms(const struct day_span *span)
 
 /* NULL if it was not recorded. `day` and `kind` may be NULL. */
 const struct day_entity *day_find(const struct day *day, const char *kind, const char *name);
+
+/* NULL if the service has none. */
+const struct trend *day_find_trend(const struct day_trends *trends, const char *service);
 
 /* "99.985%", "100%"; "" if it is unknown. Returns `out`. */
 const char *day_availability(const struct day_entity *entity, char out[static 32]);
@@ -109,7 +124,8 @@ enum day_state day_piece_state(const struct day_piece *piece);
 	X(TRAFFIC_CUT_ANSWERS, "srv_abrt") \
 	/* Of a backend's series, which covers all HAProxys. */ \
 	X(TRAFFIC_ENDED, "ended") \
-	X(TRAFFIC_FAILED, "failed")
+	X(TRAFFIC_FAILED, "failed") \
+	X(TRAFFIC_RESPONSE_MS, "response_ms") /* a mean, and no sum */
 
 #define X(id, column) id,
 enum traffic_count { TRAFFIC_COUNTS(X) TRAFFIC_COUNT };

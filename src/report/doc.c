@@ -14,9 +14,12 @@
 #include "base/short_names.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "model/day.h"
 #include "report/html.h"
+#include "report/html_parts.h"
 #include "report/markdown.h"
 #include "report/report.h"
+#include "report/tables/trend_plot.h"
 
 #define LABEL_WIDTH 8 /* in a text */
 
@@ -25,6 +28,7 @@ struct part {
 	const char *none;
 	const char *more;
 	struct grid table;
+	struct day_trends trends;
 	size_t first; /* index in `lines` */
 	size_t end; /* the index after its last line */
 	size_t unfolded; /* see report_doc_fold(); 0: all */
@@ -103,6 +107,11 @@ void report_doc_table(struct report_doc *doc, struct grid grid)
 	report_doc_last_part(doc)->table = grid;
 }
 
+void report_doc_plot(struct report_doc *doc, const struct day_trends *trends)
+{
+	report_doc_last_part(doc)->trends = *trends;
+}
+
 void report_doc_fold(struct report_doc *doc, size_t unfolded)
 {
 	report_doc_last_part(doc)->unfolded = unfolded;
@@ -110,7 +119,7 @@ void report_doc_fold(struct report_doc *doc, size_t unfolded)
 
 static bool report_doc_has_content(const struct part *part)
 {
-	return part->first < part->end || part->table.rows.count > 0;
+	return part->first < part->end || part->table.rows.count + part->trends.count > 0;
 }
 
 void report_doc_more(struct report_doc *doc, const char *fmt, ...)
@@ -181,6 +190,16 @@ static void report_doc_text_table(FILE *out, const struct grid *table)
 	report_put(out, "", table->note, "\n");
 }
 
+/* In Markdown, the indent makes it a block of code. */
+static void report_doc_put_plot(FILE *out, const struct trend *trend, struct arena *arena)
+{
+	struct trend_plot_line lines[TREND_PLOT_LINES];
+	const int count = trend_plot_lines(trend, false, arena, lines);
+	for (int i = 0; i < count; i++)
+		fprintf(out, "    %-*s  %s%s%s\n", LABEL_WIDTH, lines[i].label, lines[i].cells,
+			text_is_empty(lines[i].note) ? "" : "  ", lines[i].note);
+}
+
 static void report_doc_put_text(const struct report_doc *doc, FILE *out)
 {
 	const struct report_doc_line *lines = doc->lines.items;
@@ -203,6 +222,10 @@ static void report_doc_put_text(const struct report_doc *doc, FILE *out)
 		report_put(out, "", part->title, "\n");
 		gap = "\n";
 		report_doc_text_table(out, &part->table);
+		for (size_t i = 0; i < part->trends.count; i++) {
+			report_put(out, "  ", part->trends.items[i].service, "\n");
+			report_doc_put_plot(out, &part->trends.items[i].trend, doc->arena);
+		}
 		for (size_t k = part->first; k < part->end; k++) {
 			if (!doc->no_marks)
 				fprintf(out, "%s ", mark_glyph(lines[k].mark, false));
@@ -249,6 +272,10 @@ static void report_doc_mark_part(FILE *out, const struct report_doc *doc, const 
 	if (part->table.rows.count > 0) {
 		fputc('\n', out);
 		markdown_table(out, &part->table);
+	}
+	for (size_t i = 0; i < part->trends.count; i++) {
+		markdown_text(out, "\n### ", part->trends.items[i].service, "\n\n");
+		report_doc_put_plot(out, &part->trends.items[i].trend, doc->arena);
 	}
 	if (part->first < part->end) {
 		fputc('\n', out);
@@ -328,6 +355,7 @@ static void report_doc_put_html(const struct report_doc *doc, FILE *out)
 			continue;
 		html_optional(out, "<h2>", part->title, "</h2>\n");
 		grid_html_table(out, &part->table);
+		html_trends_of(out, &part->trends, doc->arena);
 		if (part->first < part->end)
 			report_doc_page_lines(out, part, doc->lines.items);
 		else if (!report_doc_has_content(part))

@@ -22,6 +22,7 @@
 #include "report/grid.h"
 
 struct arena;
+struct day_trends;
 struct report_content;
 
 struct report_doc_line {
@@ -71,6 +72,9 @@ struct report_doc_line *report_doc_line(struct report_doc *doc, int64_t at_ms, c
 
 /* Puts a table at the top of the last part, which must have no lines yet. Frees it later. */
 void report_doc_table(struct report_doc *doc, struct grid grid);
+
+/* Plots trends of one period in the last part, which has nothing else. They are borrowed. */
+void report_doc_plot(struct report_doc *doc, const struct day_trends *trends);
 
 /* In HTML, folds all but the first lines of the last part. None of them may follow from another. */
 void report_doc_fold(struct report_doc *doc, size_t unfolded);

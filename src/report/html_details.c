@@ -150,6 +150,20 @@ static void html_details_put_servers(FILE *out, const struct html_links *links,
 	fputs("</dd>", out);
 }
 
+/* Ends the list of terms, and adds the charts. */
+static void html_details_put_service(FILE *out, const struct html_links *links,
+				     const struct world_cluster *wc,
+				     const struct html_entity *entity, int64_t now_ms)
+{
+	struct arena *arena = arena_new();
+	html_details_put_servers(out, links, wc->cluster, entity->row);
+	if (mark_is_wrong(entity->table->mark(wc, entity->row)))
+		html_path(out, wc, entity->name, arena);
+	fputs("</dl>", out);
+	html_trends_of_service(out, wc, entity->name, now_ms, arena);
+	arena_free(arena);
+}
+
 static void html_details_put(FILE *out, const struct html_links *links,
 			     const struct world_cluster *wc, const struct html_entity *entity,
 			     int64_t now_ms)
@@ -170,13 +184,9 @@ static void html_details_put(FILE *out, const struct html_links *links,
 	if (entity->kind == HTML_NODE)
 		html_details_put_resources(out, links, wc, entity->name);
 	if (entity->kind == HTML_SERVICE)
-		html_details_put_servers(out, links, wc->cluster, entity->row);
-	if (entity->kind == HTML_SERVICE && mark_is_wrong(mark)) {
-		struct arena *arena = arena_new();
-		html_path(out, wc, entity->name, arena);
-		arena_free(arena);
-	}
-	fputs("</dl>", out);
+		html_details_put_service(out, links, wc, entity, now_ms);
+	else
+		fputs("</dl>", out);
 	html_month_list(out, wc->month, links, entity->word, entity->name);
 	fputs("</article>\n", out);
 }

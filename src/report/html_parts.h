@@ -13,6 +13,7 @@
 #include "report/html_links.h"
 
 struct day;
+struct day_trends;
 
 /* The top of the page: the problem in one sentence, its effect on users, the cluster's reaction and the next step, in
  * the words of the console. `details` is the id of the section on the same page that lists all problems. */
@@ -47,9 +48,16 @@ void html_month_list(FILE *out, const struct day *month, const struct html_links
 /* Explains the pieces of these bars; writes nothing if there are none. */
 void html_month_legend(FILE *out, const struct day *month);
 
-/* Small charts (SVG) of the sessions of HAProxy's backends: of the last 24 hours if they were recorded, else of the latest
- * readings. Writes nothing without a history, as for a single reading. */
-void html_charts(FILE *out, const struct world_cluster *wc);
+/* html_trends.c: a row of charts for each service whose requests are known; nothing after a single reading. */
+void html_trends(FILE *out, const struct world_cluster *wc, const struct html_links *links,
+		 int64_t now_ms, struct arena *arena);
+
+/* The same for the last half hour and the last day of one service. */
+void html_trends_of_service(FILE *out, const struct world_cluster *wc, const char *service,
+			    int64_t now_ms, struct arena *arena);
+
+/* The same for these trends, which have one period. */
+void html_trends_of(FILE *out, const struct day_trends *trends, struct arena *arena);
 
 /* Whether there are events, or a note on the sources that would have reported them. */
 bool html_has_events(const struct world_cluster *wc);

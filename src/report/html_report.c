@@ -252,6 +252,7 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 	html_now(out, wc, links, now_ms, problems, arena);
 	fputs(has_events ? "<div class=\"board\"><div>\n" : "", out);
 	html_report_put_grid(out, wc, links, now_ms, arena);
+	html_trends(out, wc, links, now_ms, arena);
 	html_tiles(out, wc, links, HTML_NODE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_SERVICE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_APPLICATION, now_ms, arena);
@@ -262,7 +263,6 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 		fputs("</div></div>\n", out);
 	}
 	html_tiles(out, wc, links, HTML_RESOURCE, now_ms, arena);
-	html_charts(out, wc);
 	html_report_put_problems(out, wc, links, problems, now_ms, arena);
 	html_report_put_facts(out, wc, links, arena);
 	for (size_t i = 0; i < ARRAY_SIZE(page_tables); i++)

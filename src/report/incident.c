@@ -519,6 +519,8 @@ static void incident_page(struct report_doc *doc, const struct incident_report *
 				     CLOCK_LOCAL(incident->from_ms, CLOCK_DATE));
 	doc->lead = incident_summary(doc, report, incident);
 	incident_put_missed(doc, report, incident);
+	report_doc_part(doc, "Traffic", NULL);
+	report_doc_plot(doc, &report->trends);
 	incident_put_events(doc, report, incident, FOLD_HAPPENED);
 	incident_put_events(doc, report, incident, FOLD_CLUSTER);
 	incident_put_persons(doc, report, incident);

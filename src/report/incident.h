@@ -13,6 +13,7 @@
 #include "base/error.h"
 #include "base/vec.h"
 #include "history/incident/focus.h"
+#include "model/day.h"
 #include "model/logins.h"
 
 struct incident;
@@ -40,6 +41,7 @@ struct incident_report {
 	struct vec failed; /* struct client_errors of `incident`, if they are recorded */
 	struct vec
 		open; /* struct incident_open: problems and leftovers at the end, except later ones */
+	struct day_trends trends; /* around `incident`, of the services that it hit hardest */
 	struct logins logins;
 	const char *not_open; /* why `open` is not known, or NULL */
 };

@@ -108,7 +108,7 @@ static void capture_whole(const struct terminal *term)
 }
 
 /* Makes the bytes that give the terminal back: they depend on its height. */
-static void prepare_leave(const struct terminal *term)
+static void term_prepare_leave(const struct terminal *term, bool keeps_picture)
 {
 	captured.len = 0;
 	capture_string(FRAME_END);
@@ -118,7 +118,8 @@ static void prepare_leave(const struct terminal *term)
 	capture_string(capability("op"));
 	capture_whole(term);
 	capture_string(tiparm(capability("cup"), term->height - 1, 0));
-	capture_string(capability("rmcup") != NULL ? capability("rmcup") : "\r\n");
+	if (!keeps_picture)
+		capture_string(capability("rmcup") != NULL ? capability("rmcup") : "\r\n");
 	capture_string(capability("rmkx"));
 	capture_string(capability("cnorm"));
 	tty_set_leave(captured.bytes, captured.len);
@@ -264,7 +265,7 @@ struct terminal *term_open(struct error *err)
 		goto fail;
 	read_size(term);
 	read_abilities(term);
-	prepare_leave(term);
+	term_prepare_leave(term, false);
 	if (!tty_take(term->tty, err))
 		goto fail;
 
@@ -487,7 +488,7 @@ bool term_is_lost(const struct terminal *term)
 void term_resize(struct terminal *term)
 {
 	read_size(term);
-	prepare_leave(term);
+	term_prepare_leave(term, false);
 	term_repaint(term);
 }
 
@@ -498,6 +499,13 @@ void term_suspend(struct terminal *term)
 	/* The rest of a frame would later land on the shell's screen. */
 	frames_cut(&term->frames, term->frames.sent);
 	term->suspended = true;
+}
+
+void term_hand_over(struct terminal *term)
+{
+	term_prepare_leave(term, true);
+	term_suspend(term);
+	term_prepare_leave(term, false);
 }
 
 void term_resume(struct terminal *term)

@@ -94,3 +94,6 @@ void term_resize(struct terminal *term);
  * terminal up again after a SIGSTOP that nobody saw. */
 void term_suspend(struct terminal *term);
 void term_resume(struct terminal *term);
+
+/* term_suspend() for another full-screen program: the picture stays until that one draws. */
+void term_hand_over(struct terminal *term);

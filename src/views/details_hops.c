@@ -257,7 +257,9 @@ void details_hops(struct details *d, const struct subject *subject)
 	details_answer_service(d, hop->name);
 	details_hops_add_path(&walk, service);
 	DETAILS_PROBLEMS_OF(d, related_problems_of_path(d->wc, service, d->arena));
+	details_trend(d, "Traffic", hop->name, TREND_SPAN_MS);
 	details_clients(d, details_hops_find_backend(d->cluster, hop->name), NULL);
 	details_hops_add_other_routes(&walk, service);
+	details_trend(d, "Traffic", hop->name, CLOCK_DAY_MS);
 	details_hops_add_outages(d, hop->name);
 }

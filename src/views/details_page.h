@@ -164,6 +164,9 @@ void details_proxy_add_purpose(struct details *d, const struct cluster_service *
 /* Plots a backend's share of failed requests above its usual one, on one scale, if any fail. */
 void details_proxy_add_failures(struct details *d, const struct cluster_service *s);
 
+/* A section with a service's trend over TREND_SPAN_MS or CLOCK_DAY_MS, if that is known. */
+void details_trend(struct details *d, const char *title, const char *service, int64_t span_ms);
+
 /* How that row stands: a backend as people have the service. */
 enum mark details_proxy_mark(const struct details *d, size_t index);
 const char *details_proxy_word(const struct details *d, size_t index);

@@ -70,7 +70,7 @@ class DemoPast(Service):
         # The history is made at the lowest priority. Linux shares the CPUs by session, so the other
         # tests cannot starve it there; nor can the server, if it polls rarely.
         self.serve("--interval=2s", sources=["--demo"], own_session=True)
-        wait_until(lambda: re.search("(?s)Recent events.*was lost.*Sessions in the last 24 hours", self.ask("/")[2]))
+        wait_until(lambda: re.search("(?s)Traffic in the last 30 minutes.*Recent events.*was lost.*<span>Last 24 hours", self.ask("/")[2]))
 
     def test_it_goes_on_while_the_demo_runs(self):
         begun = datetime.datetime.now(datetime.timezone.utc).isoformat()

@@ -80,30 +80,33 @@ static void an_unread_cluster_is_written_as_unknown(void **state)
 	made_world_done(&made);
 }
 
-static void a_history_has_charts(void **state)
+static void a_service_with_known_requests_has_charts(void **state)
 {
+	(void)state;
 	struct made_world made = { 0 };
 	struct history *history = history_new();
 	struct builder *builder = world_control_plane();
-	struct hap_row *quiet = builder_row(builder, HAP_BACKEND, "quiet", "BACKEND", "UP");
-	struct hap_row *shop = builder_row(builder, HAP_BACKEND, "shop", "BACKEND", "UP");
+	builder_row(builder, HAP_BACKEND, "unread", "BACKEND", "UP");
+	builder_row(builder, HAP_BACKEND, "shop", "BACKEND", "UP");
 	made_world_add(&made, "busy", builder, NULL);
+	made.clusters[0].history = history;
 	char *text = report_text(&made.world, "html");
 	assert_null(strstr(text, "<svg"));
 	free(text);
-	for (int i = 0; i < 3; i++) {
-		for (size_t s = 0; s < made.snapshots[0]->source_count; s++)
-			made.snapshots[0]->sources[s].status.confirmed_ms = made.world.now_ms + i;
-		/* A flat line is left out, and so is one of only a few sessions. */
-		shop->numbers[HAP_SCUR] = 10 * i;
-		quiet->numbers[HAP_SCUR] = i;
-		history_observe(history, made.joined[0], made.world.now_ms + i);
-	}
-	made.clusters[0].history = history;
+	struct trend_log *log = &request_meters_get(history, HAP_BACKEND, "shop")->log;
+	const struct trend_counts counts = { 10000, 200, 10, 200, 1600 };
+	trend_log_add(log, made.world.now_ms - 10 * CLOCK_MINUTE_MS, counts);
+	trend_log_add(log, made.world.now_ms, counts);
 	text = report_text(&made.world, "html");
-	assert_non_null(strstr(text, "<polyline points=\"57,"));
-	assert_non_null(strstr(text, "<figcaption>shop: 20"));
-	assert_null(strstr(text, "<figcaption>quiet"));
+	const char *traffic = strstr(text, "Traffic in the last 30 minutes");
+	assert_non_null(traffic);
+	*strstr(text + (traffic - text), "</section>") = '\0';
+	assert_non_null(strstr(traffic, "<b>20/s</b>"));
+	assert_non_null(strstr(traffic, "<b>5.0%</b>"));
+	assert_non_null(strstr(traffic, "<b>8ms</b>"));
+	/* No line crosses the minutes without data. */
+	assert_non_null(strstr(traffic, "\"/><polyline"));
+	assert_null(strstr(traffic, "unread"));
 	free(text);
 	made_world_done(&made);
 	history_free(history);
@@ -189,7 +192,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(hostile_strings_are_clean_in_each),
 		cmocka_unit_test(an_unread_cluster_is_written_as_unknown),
-		cmocka_unit_test(a_history_has_charts),
+		cmocka_unit_test(a_service_with_known_requests_has_charts),
 		cmocka_unit_test(requests_are_never_fewer_than_none),
 		cmocka_unit_test(related_events_are_one_group),
 	};

@@ -118,6 +118,22 @@ static void client_errors_count_as_failed_only_in_their_outage(UNUSED void **sta
 	}
 }
 
+static void a_count_has_its_latency_only_if_that_is_known(UNUSED void **state)
+{
+	for (int timed = 0; timed <= 20; timed += 20) {
+		struct recorder r = begin(PROBLEM_CLIENT_ERRORS);
+		r.meter.log.trend.current = (struct trend_counts){ POLL_MS, 20, 0, 20, 20 * 35 };
+		for (int i = 0; i < 50; i++)
+			add_round(&r, (struct request_increase){
+					      .ms = POLL_MS, .all = 20, .timing.requests = timed });
+		assert_true(r.counts.count > 1);
+		VEC_FOREACH (const struct traffic, count, &r.counts)
+			assert_int_equal(count->counts[TRAFFIC_RESPONSE_MS], timed > 0 ? 35 : -1);
+		sum_alarms(&r, SEVERITY_CRITICAL);
+		done(&r);
+	}
+}
+
 static void outages_are_exact_to_a_poll(UNUSED void **state)
 {
 	static const struct {
@@ -644,6 +660,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(client_errors_count_as_failed_only_in_their_outage),
+		cmocka_unit_test(a_count_has_its_latency_only_if_that_is_known),
 		cmocka_unit_test(outages_are_exact_to_a_poll),
 		cmocka_unit_test(a_warning_keeps_its_counts_when_it_becomes_an_outage),
 		cmocka_unit_test(usual_errors_are_no_alarm_and_a_small_rise_is_no_outage),

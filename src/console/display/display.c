@@ -398,7 +398,8 @@ bool display_lend(struct display *display, const char *const *argv, const char *
 	display->back = back;
 	display->back_user = user;
 	tty_prompt_set_window(0);
-	term_suspend(display->term);
+	draw_at_once(display);
+	term_hand_over(display->term);
 	display->lent =
 		run_in_terminal_begin(display->loop, argv, logins, lent_ended, display, err);
 	if (display->lent == NULL) {
@@ -652,6 +653,9 @@ static void show(struct display *display, struct main_loop *loop)
 	main_loop_run(loop);
 	tty_prompt_set_screen((struct tty_prompt_screen){ 0 });
 	run_in_terminal_cancel(display->lent);
+	/* The other holter may not have opened the screen yet, which is then still to be left. */
+	if (display->lent != NULL)
+		term_resume(display->term);
 	log_info("the display exited with status %d", display->status);
 	if (display->owner->close != NULL)
 		display->owner->close(display->user);

@@ -27,6 +27,7 @@
 #include "engine/replay/replay_state.h"
 #include "engine/replay/scan.h"
 #include "history/recording/numbers.h"
+#include "history/timeline/past_trends.h"
 #include "model/day.h"
 
 /* The rules need a history of this length. Making it takes at most the budget. */
@@ -397,6 +398,19 @@ static void replay_note_loss(void *user, UNUSED const char *haproxy,
 			burst->code, loss);
 }
 
+/* Recorded states have no counters, so the trends come from the recorded counts. */
+static void replay_add_trends(const struct replay *replay, struct history *history)
+{
+	const struct numbers_source counters = past_trends_source(replay->saved);
+	const struct trend empty = trend_make(replay->at_ms, TREND_SPAN_MS, TREND_BUCKETS);
+	struct arena *arena = arena_new();
+	const struct day_trends all = past_trends_read(&counters, &empty, replay->at_ms, arena);
+	for (size_t i = 0; i < all.count; i++)
+		request_meters_get(history, HAP_BACKEND, all.items[i].service)->log =
+			(struct trend_log){ .trend = all.items[i].trend, .read_ms = replay->at_ms };
+	arena_free(arena);
+}
+
 /* Makes the history that a running console would have had by this moment: some problems depend on how long something lasts. */
 static struct history *replay_history(void *user)
 {
@@ -411,6 +425,7 @@ static struct history *replay_history(void *user)
 	}
 	struct history *known = scan_take_history(scan);
 	scan_free(scan);
+	replay_add_trends(replay, known);
 	enum severity verdict;
 	if (replay_state_read_diagnosis(replay->replay_state, &known->diagnosis, &verdict)) {
 		known->diagnosis_shift_ms =

@@ -21,7 +21,7 @@ enum counted_kind { COUNTED_LOAD, COUNTED_ERRORS, COUNTED_SERIES, COUNTED_BURST 
 static const enum traffic_count columns[COUNTED_BURST][2] = {
 	[COUNTED_LOAD] = { TRAFFIC_SESSIONS, TRAFFIC_REQUESTS },
 	[COUNTED_ERRORS] = { TRAFFIC_ANSWERS_5XX, TRAFFIC_CUT_ANSWERS },
-	[COUNTED_SERIES] = { TRAFFIC_ENDED, TRAFFIC_FAILED },
+	[COUNTED_SERIES] = { TRAFFIC_ENDED, TRAFFIC_RESPONSE_MS },
 };
 
 static enum counted_kind index_counters_find_kind(const struct traffic *row)

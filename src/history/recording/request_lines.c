@@ -26,13 +26,16 @@ static bool request_lines_is_word(const char *name)
 }
 
 void request_lines_put_count(struct bytes *out, int64_t span_ms, const char *backend, int64_t ended,
-			     int64_t failed)
+			     int64_t failed, int64_t response_ms)
 {
 	if (!request_lines_is_word(backend) || MAX(ended, failed) > REQUEST_LINES_COUNT_MOST)
 		return;
 	if (out->len == 0)
 		bytes_printf(out, COUNTS_HEAD " %" PRId64 "\n", span_ms);
-	bytes_printf(out, "%s %" PRId64 " %" PRId64 "\n", backend, ended, failed);
+	bytes_printf(out, "%s %" PRId64 " %" PRId64, backend, ended, failed);
+	if (response_ms >= 0)
+		bytes_printf(out, " %" PRId64, response_ms);
+	bytes_append_string(out, "\n");
 }
 
 void request_lines_put_alarm(struct bytes *out, int64_t now_ms, const struct failed_requests *alarm)
@@ -110,8 +113,9 @@ static bool request_lines_read_count(struct slice line, const char *backend, int
 	if (!request_lines_take_number(&line, INT64_MAX, &ended) ||
 	    !request_lines_take_number(&line, INT64_MAX, &failed))
 		return false;
-	VEC_PUSH(out, struct traffic,
-		 request_lines_make_count(backend, from_ms, to_ms, ended, failed));
+	struct traffic row = request_lines_make_count(backend, from_ms, to_ms, ended, failed);
+	request_lines_take_number(&line, INT64_MAX, &row.counts[TRAFFIC_RESPONSE_MS]);
+	VEC_PUSH(out, struct traffic, row);
 	return true;
 }
 

@@ -18,9 +18,10 @@ struct bytes;
 /* A higher count is damage. The limit keeps sums from overflowing. */
 #define REQUEST_LINES_COUNT_MOST (INT64_C(1) << 40)
 
-/* Each appends a line, after the record's head if `out` is empty. */
+/* Each appends a line, after the record's head if `out` is empty. A negative
+ * `response_ms` is unknown. */
 void request_lines_put_count(struct bytes *out, int64_t span_ms, const char *backend, int64_t ended,
-			     int64_t failed);
+			     int64_t failed, int64_t response_ms);
 void request_lines_put_alarm(struct bytes *out, int64_t now_ms,
 			     const struct failed_requests *alarm);
 

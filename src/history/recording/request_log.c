@@ -30,6 +30,8 @@ struct logged_proxy {
 	int64_t seen_ms; /* of its last round */
 	uint64_t haproxy;
 	struct request_sum ended; /* since the counts were written */
+	int64_t timed; /* of those, the requests with a response time … */
+	double response_ms; /* … and the sum of their times */
 	struct failed_requests open; /* the current part of its alarm, up to the last failure */
 	int64_t later; /* requests since then, which count if more fail */
 	struct vec closed; /* struct failed_requests: the parts that wait to be written */
@@ -189,6 +191,20 @@ static void request_log_follow(struct logged_proxy *proxy, const struct request_
 	proxy->haproxy = track == 0 && meter->witness != 0 ? meter->witness : meter->carrier;
 }
 
+static void request_log_add_timing(struct logged_proxy *proxy, const struct request_meter *meter)
+{
+	const double response_ms = trend_value(meter->log.trend.current, TREND_LATENCY);
+	if (response_ms < 0)
+		return;
+	proxy->timed += meter->round.timing.requests;
+	proxy->response_ms += response_ms * (double)meter->round.timing.requests;
+}
+
+static int64_t request_log_mean_ms(const struct logged_proxy *proxy)
+{
+	return proxy->timed <= 0 ? -1 : (int64_t)(proxy->response_ms / (double)proxy->timed + 0.5);
+}
+
 void request_log_add(struct request_log *log, const struct request_meter *meter, int64_t read_ms)
 {
 	struct logged_proxy *proxy = request_log_get(log, meter);
@@ -197,6 +213,7 @@ void request_log_add(struct request_log *log, const struct request_meter *meter,
 	if (meter->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
 		proxy->ended.all = MIN(proxy->ended.all + meter->ended.all, SERVED_MOST);
 		proxy->ended.failed = MIN(proxy->ended.failed + meter->ended.failed, SERVED_MOST);
+		request_log_add_timing(proxy, meter);
 	}
 	request_log_follow(proxy, meter, now_ms);
 	proxy->seen_ms = now_ms;
@@ -266,8 +283,10 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms, bo
 		if (proxy->ended.all + proxy->ended.failed > 0)
 			request_lines_put_count(&text, request_log_uncounted_ms(log, now_ms),
 						proxy->open.proxy, proxy->ended.all,
-						proxy->ended.failed);
+						proxy->ended.failed, request_log_mean_ms(proxy));
 		proxy->ended = (struct request_sum){ 0 };
+		proxy->timed = 0;
+		proxy->response_ms = 0;
 		if (proxy->is_forgotten || now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS)
 			keyed_drop(&log->proxies, i);
 	}

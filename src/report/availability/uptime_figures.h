@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/vec.h"
+#include "model/day.h"
 #include "model/tri.h"
 
 #define UPTIME_ALL_PPM 1000000
@@ -38,6 +39,7 @@ struct uptime_report {
 	const struct timeline *timeline; /* tells when many requests failed; or NULL */
 	struct vec actions; /* struct audit_action: the actions with holter in this time */
 	struct vec sessions; /* struct day_sessions, for JSON */
+	struct day_trends trends; /* likewise */
 	const char *const *notes; /* sentences on data that could not be read */
 	size_t note_count;
 };

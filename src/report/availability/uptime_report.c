@@ -322,6 +322,31 @@ static void uptime_emit_sessions(struct emitter *e, const struct uptime_report *
 	emit_close(e);
 }
 
+static void uptime_emit_bucket(struct emitter *e, struct trend_counts counts)
+{
+	emit_open(e, NULL, '[', true);
+	emit_number(e, NULL, (int64_t)(counts.seen_ms + 0.5));
+	emit_number(e, NULL, (int64_t)(counts.requests + 0.5));
+	emit_number(e, NULL, (int64_t)(counts.failed + 0.5));
+	emit_number(e, NULL,
+		    counts.timed > 0 ? (int64_t)(counts.response_ms / counts.timed + 0.5) : -1);
+	emit_close(e);
+}
+
+static void uptime_emit_traffic(struct emitter *e, const struct day_trends *trends)
+{
+	for (size_t i = json_list(e, "traffic"); json_next(e, &i, trends->count);) {
+		const struct trend *trend = &trends->items[i].trend;
+		emit_text(e, "service", trends->items[i].service);
+		emit_time(e, "from", trend->from_ms);
+		emit_number(e, "step_ms", trend->step_ms);
+		emit_open(e, "steps", '[', true);
+		for (int k = 0; k < trend->count; k++)
+			uptime_emit_bucket(e, trend->buckets[k].counts);
+		emit_close(e);
+	}
+}
+
 static void uptime_emit_failures(struct emitter *e, const struct uptime_report *report)
 {
 	const struct timeline_event *event;
@@ -361,6 +386,7 @@ static void uptime_json(struct emitter *e, const void *data)
 	grid_emit(e, "incidents", uptime_incident_grid(report));
 	grid_emit(e, "actions", uptime_action_grid(report));
 	uptime_emit_sessions(e, report);
+	uptime_emit_traffic(e, &report->trends);
 	uptime_emit_failures(e, report);
 	uptime_emit_unknown(e, "not_answered", &report->availability->silent);
 	emit_texts(e, "notes", report->notes, report->note_count);

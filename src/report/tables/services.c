@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/attr.h"
 #include "base/text.h"
@@ -14,6 +15,7 @@
 #include "report/tables/cell.h"
 #include "report/tables/copies.h"
 #include "report/tables/list.h"
+#include "report/tables/service_trend.h"
 #include "report/tables/words.h"
 
 ROWS(service_at, struct cluster_service, wc->cluster, services, service_count)
@@ -392,6 +394,32 @@ CELL(services_merged_queue)
 	return field;
 }
 
+/* A recording has no counters for the other columns, but it has these. */
+static double services_past_value(const struct world_cluster *wc, size_t row, int64_t now_ms,
+				  enum trend_measure measure)
+{
+	if (wc->history == NULL || !wc->history->is_replay || depth(wc, row) > 0)
+		return -1;
+	struct trend trend = trend_make(now_ms, TREND_SPAN_MS, 1);
+	service_trend_fill(&trend, wc, service_at(wc, services_shown_at(wc, row))->backend, now_ms);
+	return trend_value(trend.current, measure);
+}
+
+/* A little is never rounded to none. */
+static int64_t services_round(double value)
+{
+	return value < 0 ? -1 : MAX((int64_t)(value + 0.5), value > 0);
+}
+
+CELL_IS(services_past_requests,
+	cell_number(FIELD_RATE,
+		    services_round(services_past_value(wc, row, now_ms, TREND_REQUESTS))))
+CELL_IS(services_past_errors,
+	cell_per_mille(services_round(10 * services_past_value(wc, row, now_ms, TREND_ERRORS))))
+CELL_IS(services_past_latency,
+	cell_number(FIELD_DURATION,
+		    services_round(services_past_value(wc, row, now_ms, TREND_LATENCY))))
+
 /* NODES has room for "without controller-0", or else is dropped. */
 static const struct column served_columns[] = {
 	{ "name", "BACKEND", 12, 40, 3, 1, ALIGN_LEFT, services_merged_name, "SERVICE" },
@@ -404,6 +432,9 @@ static const struct column served_columns[] = {
 	{ "resource", "RESOURCE", 12, 40, 2, 4, ALIGN_LEFT, services_merged_resource, NULL },
 	{ "nodes", "NODES", 21, 60, 3, 3, ALIGN_PROSE, services_merged_nodes, NULL },
 	{ "answered", "ANSWERED", 8, 8, 0, 5, ALIGN_RIGHT, services_merged_answered, NULL },
+	{ "requests", "REQUESTS", 8, 10, 0, 2, ALIGN_RIGHT, services_past_requests, NULL },
+	{ "errors", "ERRORS", 6, 8, 0, 2, ALIGN_RIGHT, services_past_errors, NULL },
+	{ "latency", "LATENCY", 7, 8, 0, 3, ALIGN_RIGHT, services_past_latency, NULL },
 };
 
 /* Calls a primary by its node, since a server's name often has a domain. */
