@@ -129,6 +129,17 @@ class Recorded(cli_case.Case):
 
 
 class ServiceOutages(Recorded):
+    def test_each_line_of_a_long_impact_can_be_reached(self):
+        def table(second, state):
+            rows = "".join(f"app{n},a,{BEGIN + second},{state},1,1,2\napp{n},BACKEND,{BEGIN + second},{state},1,1,1\n" for n in range(16))
+            return (DOCUMENT, second, HAPROXY, "# pxname,svname,since,status,weight,act,type\n" + rows)
+        self.record(table(0, "UP"), table(100, "DOWN"), table(130, "UP"))
+        incident, = self.json("incident", self.recording)["incidents"]
+        for name in "text", "markdown", "html":
+            page = cli_case.run("incident", self.recording, incident["from"], f"--format={name}").stdout
+            self.assertEqual([n for n in range(16) if f"service app{n} down for 30s" not in page], [], name)
+        self.assertIn("<summary>8 more</summary>", page)
+
     def test_a_page_gives_a_service_and_its_resource_of_the_same_name_one_figure(self):
         self.record(status(0, vip("n1")), cib(VIP), status(106, vip(None), ("n1", "vip", "stop", 100, 5), changed=100),
                     status(150, vip("n2"), ("n2", "vip", "start", 144, 1), changed=144))
