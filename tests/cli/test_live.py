@@ -66,6 +66,16 @@ class Live(test_page.Visit):
         wait_until(lambda: "crm_standby --delete -N n2" in self.browser.text())
         self.assertEqual(label(), "Copy")
 
+    def test_the_trends_are_readable_on_a_phone_and_a_laptop(self):
+        self.serve("--event-every=0", "--interval=1s", sources=["--demo"])
+        browser = test_page.Browser(f"http://127.0.0.1:{self.port}/")
+        self.addCleanup(browser.close)
+        wait_until(lambda: re.search(r"(?s)Traffic in the last 30 minutes.*\d\d:\d\d.*keystone_public\s+[\d.]+/s", browser.text()))
+        for width, scheme in (390, "dark"), (1280, "light"):
+            browser.call("Emulation.setDeviceMetricsOverride", width=width, height=800, deviceScaleFactor=1, mobile=width < 600)
+            browser.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
+            self.assertEqual(browser.value(f"{test_page.FAULTS}; faultsOf(window, {width}, false)"), [], width)
+
     def test_the_demo_takes_a_seed(self):
         self.serve("--seed=41", "--event-every=0", sources=["--demo"])
         wait_until(lambda: "DEMO seed 41" in self.ask("/")[2])

@@ -19,7 +19,6 @@ bool trend_plot_find(struct trend *trend, const struct world_cluster *wc, const 
 {
 	*trend = trend_make(now_ms, span_ms, count);
 	service_trend_fill(trend, wc, service, now_ms);
-	service_trend_mark_actions(trend, wc);
 	if (span_ms > TREND_SPAN_MS) {
 		const struct trend *recorded =
 			wc->day == NULL ? NULL : day_find_trend(&wc->day->trends, service);
@@ -31,7 +30,10 @@ bool trend_plot_find(struct trend *trend, const struct world_cluster *wc, const 
 		trend->current = (struct trend_counts){ 0 };
 		trend_merge(trend, recorded);
 	}
-	return trend_peak(trend, TREND_REQUESTS) >= 0;
+	if (trend_peak(trend, TREND_REQUESTS) < 0)
+		return false;
+	service_trend_mark_actions(trend, wc);
+	return true;
 }
 
 const char *trend_plot_title(enum trend_measure measure)
