@@ -55,6 +55,10 @@ static void details_make_subject(struct details *d, const struct subject *subjec
 	case SUBJECT_HOP:
 	case SUBJECT_PATH: details_hops(d, subject); return;
 	case SUBJECT_INCIDENT: details_incident(d, subject); return;
+	case SUBJECT_EVENT:
+		details_other(d, subject);
+		details_trend_of_event(d, subject);
+		return;
 	default: details_other(d, subject); return;
 	}
 	details_gone(d, subject);

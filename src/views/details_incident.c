@@ -5,10 +5,8 @@
 
 #include <sys/param.h>
 
-#include "base/arena.h"
 #include "base/clock.h"
 #include "diagnosis/wording/headline.h"
-#include "model/trend.h"
 #include "report/tables/list.h"
 #include "views/details_page.h"
 
@@ -38,20 +36,6 @@ static void details_incident_add_cost(struct details *d, const struct live_incid
 {
 	details_row(d, cost->service, ROLE_TEXT, headline_service_cost(incident, cost, d->arena));
 	details_link(d, SUBJECT_PATH, cost->service);
-}
-
-/* Each service's own page has the plots of the others. */
-#define PLOTS_MOST 3
-
-static void details_incident_add_trends(struct details *d, const struct live_incident *incident)
-{
-	const int64_t span_ms =
-		d->now_ms - incident->seen_ms < TREND_SPAN_MS ? TREND_SPAN_MS : CLOCK_DAY_MS;
-	for (size_t i = 0; i < incident->cost_count && i < PLOTS_MOST; i++) {
-		const char *service = incident->costs[i].service;
-		details_trend(d, arena_printf(d->arena, "Traffic of %s", service), service,
-			      span_ms);
-	}
 }
 
 void details_incident(struct details *d, const struct subject *subject)
@@ -88,5 +72,5 @@ void details_incident(struct details *d, const struct subject *subject)
 	if (incident->cost_count == 0)
 		details_say(d, ROLE_DIM, "No service was seen to fail.");
 	details_incident_add_times(d, incident);
-	details_incident_add_trends(d, &listed);
+	details_trend_of_incident(d, &listed);
 }

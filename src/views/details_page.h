@@ -20,6 +20,8 @@
 #include "report/tables/table.h"
 #include "ui/page.h"
 
+struct live_incident;
+
 /* A page that is being made. */
 struct details {
 	struct page *page;
@@ -161,11 +163,15 @@ void details_clients(struct details *d, const struct cluster_service *service, c
 /* What a backend is taken to be for, why, and how to override that. */
 void details_proxy_add_purpose(struct details *d, const struct cluster_service *s);
 
-/* Plots a backend's share of failed requests above its usual one, on one scale, if any fail. */
+/* Plots a backend's trend. If any requests fail, also their share above the usual one, on one scale. */
 void details_proxy_add_failures(struct details *d, const struct cluster_service *s);
 
 /* A section with a service's trend over TREND_SPAN_MS or CLOCK_DAY_MS, if that is known. */
 void details_trend(struct details *d, const char *title, const char *service, int64_t span_ms);
+
+/* The same for the services that an incident has hit, back to its start. Only a few are plotted. */
+void details_trend_of_incident(struct details *d, const struct live_incident *incident);
+void details_trend_of_event(struct details *d, const struct subject *subject);
 
 /* How that row stands: a backend as people have the service. */
 enum mark details_proxy_mark(const struct details *d, size_t index);

@@ -4,11 +4,19 @@
 /* Plots a service's requests, errors and latency on its page and in an incident's summary. */
 
 #include "base/arena.h"
+#include "diagnosis/changes/events.h"
+#include "model/live_incident.h"
+#include "report/tables/list.h"
+#include "report/tables/service_trend.h"
+#include "report/tables/tile.h"
 #include "report/tables/trend_plot.h"
 #include "views/details_page.h"
 
 /* A narrower page has half as many buckets, beside their label and figures. */
 #define WIDE_LEAST 102
+
+/* Of an incident's services. The others have plots on their own pages. */
+#define PLOTS_MOST 3
 
 void details_trend(struct details *d, const char *title, const char *service, int64_t span_ms)
 {
@@ -22,4 +30,38 @@ void details_trend(struct details *d, const char *title, const char *service, in
 	for (int i = 0; i < line_count; i++)
 		details_rowf(d, lines[i].label, lines[i].label[0] == '\0' ? ROLE_DIM : ROLE_TEXT,
 			     "%s  %s", lines[i].cells, lines[i].note);
+}
+
+static void details_trend_since(struct details *d, const char *service, int64_t since_ms)
+{
+	details_trend(d, arena_printf(d->arena, "Traffic of %s", service), service,
+		      d->now_ms - since_ms < TREND_SPAN_MS ? TREND_SPAN_MS : CLOCK_DAY_MS);
+}
+
+void details_trend_of_incident(struct details *d, const struct live_incident *incident)
+{
+	for (size_t i = 0; i < incident->cost_count && i < PLOTS_MOST; i++)
+		details_trend_since(d, incident->costs[i].service, incident->seen_ms);
+}
+
+/* An event has its outages only as text, so this takes the services that were down during it. */
+void details_trend_of_event(struct details *d, const struct subject *subject)
+{
+	const size_t row = table_find_subject(&events_table, d->wc, subject);
+	if (d->brief || row == event_rows_count(d->wc->events))
+		return;
+	const struct event *event = event_rows_at(d->wc->events, row).event;
+	if (event->part != EVENT_SUMMARY)
+		return;
+	/* Without a duration, it may still go on: its first minute stands for it. */
+	const int64_t lasted_ms = event->lasted_ms > 0 ? event->lasted_ms : CLOCK_MINUTE_MS;
+	const struct tile_set services = tile_services(d->wc, d->now_ms, d->arena);
+	for (size_t i = 0, count = 0; i < services.count && count < PLOTS_MOST; i++) {
+		struct trend during = { event->wall_ms, lasted_ms, .count = 1 };
+		service_trend_fill(&during, d->wc, services.items[i].name, d->now_ms);
+		if (during.buckets[0].mark == TREND_UNMARKED)
+			continue;
+		details_trend_since(d, services.items[i].name, event->wall_ms);
+		count++;
+	}
 }

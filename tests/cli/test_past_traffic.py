@@ -49,6 +49,14 @@ class PastTraffic(Recorded):
         terminal.type(b"9\r")
         self.see(terminal, r"(?s)last 30 minutes.*20/s, peak 20/s.*100%, peak 100%.*8ms, peak 8ms.*20:07 +20:22 +20:37.*last 24 hours")
 
+    def test_an_incident_in_the_events_plots_its_service(self):
+        self.record_an_outage()
+        terminal = self.replay(800)
+        terminal.type(b"7")
+        self.see(terminal, "web down for 24s")
+        terminal.type(b"G\r")
+        self.see(terminal, r"(?s)Traffic of web.*last 30 minutes.*40/s, peak 40/s.*-X+-.*X down")
+
     def test_an_incident_is_plotted_in_each_format(self):
         self.record_an_outage()
         plot = (r"requests +·+▅+▆?▇?█+·+  peak 40/s\n +errors +·+▁+[▂-█]{1,2}▁+·+  peak \d\d%\n +latency +·+▂+[▂-▇]?█+·+  peak 900ms\n"
