@@ -182,6 +182,8 @@ static void report_add_details(const struct settings *settings, const struct sav
 	if (is_json && report->to_ms - report->from_ms <= CLOCK_DAY_MS + CLOCK_HOUR_MS) {
 		const struct trend day = trend_make(report->to_ms, CLOCK_DAY_MS, TREND_BUCKETS);
 		report->trends = past_trends_read(&counters, &day, report->to_ms, settings->arena);
+		const struct trend end = trend_make(report->to_ms, TREND_SPAN_MS, TREND_BUCKETS);
+		report->recent = past_trends_read(&counters, &end, report->to_ms, settings->arena);
 	}
 	/* As released, JSON has "local" for a recording whose cluster the configuration does not name. */
 	const char *own = replay_state_cluster_name(saved, settings->arena);

@@ -25,7 +25,8 @@
 #define MAX_BYTES ((size_t)16 * 1024 * 1024)
 
 /* Without a change, a report is repeated no sooner than after this multiple of its duration. */
-#define COST 50
+#define COST         50
+#define SPARING_COST 10000
 /* A recorder writes failed requests 5s after the last one. */
 #define CHANGED_MS 6000
 
@@ -175,6 +176,7 @@ struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, st
 	if (has_from)
 		day_summary_read_sessions(day, json_object_get(report, "sessions"), arena);
 	day_summary_read_trends(&day->trends, json_object_get(report, "traffic"), arena);
+	day_summary_read_trends(&day->recent, json_object_get(report, "recent_traffic"), arena);
 	json_decref(report);
 	return day;
 }
@@ -186,7 +188,8 @@ static void day_summary_on_done(void *user, const struct outcome *outcome)
 	const struct day *day = day_summary_read(summary->answer.data, summary->answer.len,
 						 summary->options.length_ms, arena);
 	const int64_t interval_ms = query_kinds[summary->options.id].interval_ms;
-	query_set_interval(&summary->query, MAX(outcome->took_ms * COST, interval_ms));
+	const int64_t cost = summary->options.is_sparing ? SPARING_COST : COST;
+	query_set_interval(&summary->query, MAX(outcome->took_ms * cost, interval_ms));
 	bytes_reset(&summary->answer);
 	if (day == NULL) {
 		arena_free(arena);

@@ -23,6 +23,7 @@ struct day_summary_options {
 	const char *path; /* of the recording */
 	const char *const *words; /* from engine_report_options() */
 	int64_t length_ms;
+	bool is_sparing; /* nobody has asked for this recording, so its reports must cost next to nothing */
 	uint64_t state; /* see day_summary_tick() */
 	void (*changed)(void *user); /* called from the loop for each new summary */
 	void *user;

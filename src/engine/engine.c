@@ -14,6 +14,7 @@
 #include "base/io/host_access.h"
 #include "base/io/timer.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/graph.h"
@@ -105,6 +106,7 @@ void engine_free(struct engine *engine)
 	recall_free(engine->recall);
 	day_summary_free(engine->day);
 	day_summary_free(engine->month);
+	free(engine->watched);
 	joiner_free(engine->joiner);
 	snapshot_unref(engine->snapshot);
 	follower_free(engine->follower);
@@ -120,7 +122,8 @@ static struct day_summary *engine_start_summary(struct engine *engine, int64_t l
 	return day_summary_new(&(struct day_summary_options){
 		.scheduler = &engine->scheduler,
 		.id = length_ms == CLOCK_DAY_MS ? QUERY_DAY : QUERY_MONTH,
-		.path = engine->options.recording,
+		.path = text_or(engine->options.recording, engine->watched),
+		.is_sparing = engine->options.recording == NULL,
 		.words = engine_report_options(engine),
 		.length_ms = length_ms,
 		.changed = engine_shown_changed,
@@ -144,7 +147,7 @@ static uint64_t engine_hash_outages(const struct engine *engine)
 
 static void engine_start_summaries(struct engine *engine)
 {
-	if (engine->options.recording == NULL)
+	if (engine->options.recording == NULL && (engine->watched == NULL || !engine->is_open))
 		return;
 	if (engine->options.wants_day && engine->day == NULL)
 		engine->day = engine_start_summary(engine, CLOCK_DAY_MS);
@@ -156,8 +159,16 @@ static void engine_start_summaries(struct engine *engine)
 void engine_take_recording(struct engine *engine, const char *path)
 {
 	engine->options.recording = path;
+	day_summary_free(engine->day);
+	engine->day = NULL;
 	recall_events(engine->recall, engine_pacemaker(engine), path);
 	engine_start_summaries(engine);
+}
+
+void engine_take_watched(struct engine *engine, const char *path)
+{
+	if (engine->watched == NULL)
+		engine->watched = xstrdup(path);
 }
 
 void engine_start(struct engine *engine)

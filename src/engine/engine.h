@@ -126,6 +126,9 @@ const char *const *engine_report_options(const struct engine *engine);
 /* There is one now, borrowed, and what was before is in it: for a simulation, whose nodes tell of nothing. */
 void engine_take_recording(struct engine *engine, const char *path);
 
+/* Without a recording, the last day comes from what consoles have kept there (engine/watched.h). */
+void engine_take_watched(struct engine *engine, const char *path);
+
 /* The source that is asked for this section (HAProxy: of this instance), or NULL: there is none. */
 const struct source *engine_source(const struct engine *engine, enum section_kind section,
 				   const char *instance);

@@ -64,6 +64,7 @@ struct engine {
 	struct joiner *joiner;
 	struct recall *recall;
 	bool is_open;
+	char *watched; /* the consoles' recording, or NULL */
 	struct day_summary *day;
 	struct day_summary *month;
 };

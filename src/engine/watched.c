@@ -119,6 +119,7 @@ static struct recording_writer *watched_open_writer(struct watched *watched,
 		.max_bytes = WATCHED_FILES_BYTES,
 		.max_age_ms = WATCHED_FILES_AGE_MS,
 	};
+	engine_take_watched(watched->engine, options.dir);
 	return recording_writer_open(&options, NULL);
 }
 

@@ -72,6 +72,7 @@ struct day {
 	struct day_sessions *sessions; /* by name */
 	size_t session_count;
 	struct day_trends trends; /* of a day; a month has none */
+	struct day_trends recent; /* the same for its last TREND_SPAN_MS */
 };
 
 static inline int64_t day_span_ms(const struct day_span *span)

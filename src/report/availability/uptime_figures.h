@@ -40,6 +40,7 @@ struct uptime_report {
 	struct vec actions; /* struct audit_action: the actions with holter in this time */
 	struct vec sessions; /* struct day_sessions, for JSON */
 	struct day_trends trends; /* likewise */
+	struct day_trends recent; /* likewise, for the last TREND_SPAN_MS */
 	const char *const *notes; /* sentences on data that could not be read */
 	size_t note_count;
 };

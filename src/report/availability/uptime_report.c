@@ -333,9 +333,9 @@ static void uptime_emit_bucket(struct emitter *e, struct trend_counts counts)
 	emit_close(e);
 }
 
-static void uptime_emit_traffic(struct emitter *e, const struct day_trends *trends)
+static void uptime_emit_traffic(struct emitter *e, const char *key, const struct day_trends *trends)
 {
-	for (size_t i = json_list(e, "traffic"); json_next(e, &i, trends->count);) {
+	for (size_t i = json_list(e, key); json_next(e, &i, trends->count);) {
 		const struct trend *trend = &trends->items[i].trend;
 		emit_text(e, "service", trends->items[i].service);
 		emit_time(e, "from", trend->from_ms);
@@ -386,7 +386,8 @@ static void uptime_json(struct emitter *e, const void *data)
 	grid_emit(e, "incidents", uptime_incident_grid(report));
 	grid_emit(e, "actions", uptime_action_grid(report));
 	uptime_emit_sessions(e, report);
-	uptime_emit_traffic(e, &report->trends);
+	uptime_emit_traffic(e, "traffic", &report->trends);
+	uptime_emit_traffic(e, "recent_traffic", &report->recent);
 	uptime_emit_failures(e, report);
 	uptime_emit_unknown(e, "not_answered", &report->availability->silent);
 	emit_texts(e, "notes", report->notes, report->note_count);

@@ -25,8 +25,8 @@ static void service_trend_mark_costs(struct trend *trend, const struct service_c
 }
 
 /* The recording has the outages from before the start, and lags behind the live ones. */
-static void service_trend_mark_outages(struct trend *trend, const struct world_cluster *wc,
-				       const char *service, int64_t now_ms)
+void service_trend_mark_outages(struct trend *trend, const struct world_cluster *wc,
+				const char *service, int64_t now_ms)
 {
 	const struct live_incidents *all = live_incident_list(wc->problems);
 	const struct day_entity *entity = day_find(wc->day, "service", service);
@@ -43,16 +43,31 @@ static void service_trend_mark_outages(struct trend *trend, const struct world_c
 				 TREND_PLANNED, now_ms);
 }
 
+/* The recording has what this process has not seen. `own` and `recorded` may be NULL. */
+static void service_trend_add_counts(struct trend *trend, const struct trend *own,
+				     const struct trend *recorded)
+{
+	if (own != NULL)
+		trend_merge(trend, own);
+	for (int i = 0; recorded != NULL && i < recorded->count; i++) {
+		const int64_t from_ms = recorded->from_ms + i * recorded->step_ms;
+		const int at = own == NULL || own->count == 0 ? -1 : trend_find(own, from_ms);
+		if (at < 0 || at == own->count || own->buckets[at].counts.seen_ms <= 0)
+			trend_add(trend, from_ms, from_ms + recorded->step_ms,
+				  recorded->buckets[i].counts);
+	}
+}
+
 void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
 			int64_t now_ms)
 {
 	const struct request_meter *meter =
 		wc->history == NULL ? NULL : request_meters_find(wc->history, HAP_BACKEND, service);
-	if (meter != NULL) {
-		trend_merge(trend, &meter->log.trend);
-		if (now_ms - meter->log.read_ms <= TREND_GAP_MS)
-			trend->current = meter->log.trend.current;
-	}
+	service_trend_add_counts(trend, meter == NULL ? NULL : &meter->log.trend,
+				 wc->day == NULL ? NULL
+						 : day_find_trend(&wc->day->recent, service));
+	if (meter != NULL && now_ms - meter->log.read_ms <= TREND_GAP_MS)
+		trend->current = meter->log.trend.current;
 	service_trend_mark_outages(trend, wc, service, now_ms);
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Gathers a service's trend from what a cluster's world has: the counts of its request meter, and
- * the outages and actions of the incident record. Pure. */
+/* Gathers a service's trend from what a cluster's world has: the counts of its request meter and
+ * its recording, and the outages and actions of the incident record. Pure. */
 
 #pragma once
 
@@ -13,6 +13,10 @@
  * resource has only marks. `current` is known only while the counters are being read. */
 void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
 			int64_t now_ms);
+
+/* Only the marks of that. */
+void service_trend_mark_outages(struct trend *trend, const struct world_cluster *wc,
+				const char *service, int64_t now_ms);
 
 /* Marks the start of each operator's action on the cluster, for a time axis. */
 void service_trend_mark_actions(struct trend *trend, const struct world_cluster *wc);
