@@ -33,6 +33,7 @@ struct traffic {
 	bool is_standby_late; /* the second one has not */
 	bool is_renamed; /* the backend */
 	bool is_idle; /* no request comes */
+	int response_ms; /* 0: HAProxy reports none */
 	bool has_lost_haproxy; /* the second one */
 };
 
@@ -54,6 +55,7 @@ static struct {
 	bool is_tcp;
 	bool has_frontend;
 	int64_t denied[2]; /* by the frontend of each HAProxy */
+	double mean_ms; /* HAProxy's moving average; 0: none */
 	int64_t polls;
 	int64_t reloads;
 	int64_t failed;
@@ -83,6 +85,7 @@ static void serve(const struct traffic *traffic)
 			servers[i].refused += fails && traffic->refuses;
 			servers[i].good += !fails;
 			watch.failed += fails;
+			watch.mean_ms += (traffic->response_ms - watch.mean_ms) / 512;
 		}
 	}
 }
@@ -107,6 +110,8 @@ static void add_counters(struct hap_row *row, const struct counters *c, size_t c
 	row->numbers[HAP_WRETR] = 3 * sum.refused;
 	row->numbers[HAP_SCUR] = sum.open;
 	row->numbers[HAP_LASTSESS] = row->numbers[HAP_RATE] = 0;
+	if (watch.mean_ms > 0)
+		row->numbers[HAP_RTIME] = (int64_t)watch.mean_ms;
 	if (!watch.is_tcp)
 		return;
 	row->numbers[HAP_HRSP_2XX] = row->numbers[HAP_HRSP_5XX] = row->numbers[HAP_REQ_TOT] = -1;
@@ -220,6 +225,57 @@ static void assert_all_were_counted(size_t incidents)
 		counted += all->items[i].costs[0].failed_requests;
 	}
 	assert_int_equal(counted, watch.failed);
+}
+
+static void the_trend_has_the_rate_and_each_failure(void **state)
+{
+	begin(10, 1);
+	PLAY(30, ALL(100));
+	PLAY(10, ALL(0));
+	const struct trend *trend =
+		&request_meters_find(watch.history, HAP_BACKEND, "api")->log.trend;
+	struct trend whole = trend_make(trend->from_ms, 1000 * CLOCK_DAY_MS, 1);
+	trend_merge(&whole, trend);
+	assert_float_equal(whole.buckets[0].counts.failed, watch.failed, 0.5);
+	assert_float_equal(trend_value(whole.buckets[0].counts, TREND_REQUESTS),
+			   10.0 * SERVERS * 1000 / POLL_MS, 0.01);
+	assert_float_equal(trend_value(trend->current, TREND_ERRORS), 0, 0);
+	end();
+}
+
+static void the_trend_of_a_quiet_service_follows_its_latency(void **state)
+{
+	static const struct {
+		int ms;
+		int polls;
+		int within_ms;
+	} phases[] = { { 8, 1000, 1 }, { 400, 15, 100 }, { 8, 60, 20 } };
+	begin(1, 1);
+	const struct trend *trend =
+		&request_meters_find(watch.history, HAP_BACKEND, "api")->log.trend;
+	for (size_t i = 0; i < ARRAY_SIZE(phases); i++) {
+		PLAY(phases[i].polls, .response_ms = phases[i].ms);
+		assert_float_equal(trend_value(trend->current, TREND_LATENCY), phases[i].ms,
+				   phases[i].within_ms);
+	}
+	assert_true(watch.mean_ms > 30);
+	end();
+}
+
+static void the_trend_has_a_gap_while_only_a_standby_is_read(void **state)
+{
+	begin(10, 1);
+	const struct trend_log *log = &request_meters_find(watch.history, HAP_BACKEND, "api")->log;
+	PLAY(10, .haproxy = 1);
+	const int64_t lost_ms = log->read_ms;
+	PLAY(20, .haproxy = 1, .is_late = true, .has_lost_haproxy = true);
+	assert_int_equal(log->read_ms, lost_ms);
+	PLAY(1, .haproxy = 1);
+	assert_float_equal(trend_peak(&log->trend, TREND_REQUESTS), 10.0 * SERVERS * 1000 / POLL_MS,
+			   0.1);
+	PLAY(20, .haproxy = 1, .is_idle = true);
+	assert_float_equal(trend_value(log->trend.current, TREND_REQUESTS), 0, 0);
+	end();
 }
 
 static void an_outage_ends_with_the_first_good_poll(void **state)
@@ -670,6 +726,9 @@ static void a_scan_of_a_late_standby_is_no_outage(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_trend_has_the_rate_and_each_failure),
+		cmocka_unit_test(the_trend_of_a_quiet_service_follows_its_latency),
+		cmocka_unit_test(the_trend_has_a_gap_while_only_a_standby_is_read),
 		cmocka_unit_test(an_outage_ends_with_the_first_good_poll),
 		cmocka_unit_test(downtime_is_the_time_in_which_most_requests_failed),
 		cmocka_unit_test(fewer_failures_count_by_their_share_while_they_are_critical),

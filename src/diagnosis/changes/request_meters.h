@@ -66,6 +66,7 @@ struct request_meter {
 	int64_t clean_ms;
 	struct request_series series;
 	struct trend_log log; /* of a backend */
+	struct trend_counts timing; /* the response times in `round`, and its longest increase */
 	struct request_sum
 		relayed; /* a frontend's requests and backend errors; of strays: judged */
 	int64_t usual_failed; /* of strays: `failed` of the frontend's default backend, as judged */
@@ -79,6 +80,12 @@ struct request_meter_tap {
 	void *user;
 };
 
+/* A reading of HAProxy's moving average of response times. */
+struct request_meter_mean {
+	int64_t ms;
+	int64_t requests; /* its counter at that time */
+};
+
 /* One HAProxy's part in a meter. Zero-initialize it. */
 struct request_meter_part {
 	struct request_meter *whole; /* NULL: not read yet */
@@ -86,6 +93,7 @@ struct request_meter_part {
 	int64_t due_ms; /* a round waits for it until then */
 	enum severity level; /* of the meter, when this part last followed it */
 	struct request_backlog backlog;
+	struct request_meter_mean means[2]; /* the older one first */
 	int64_t cache_hits; /* a frontend's counter at the last poll */
 	int64_t refill_ms; /* for which new TCP sessions may be those of pools that reconnect */
 };

@@ -18,8 +18,13 @@
 #include "diagnosis/changes/history.h"
 #include "model/live_incident.h"
 #include "model/network/network.h"
+#include "model/visibility.h"
 
 #define KEEPS_UP_LEAST 3
+
+/* A response time is derived from so many requests, or from fewer that move the average so far. */
+#define TIMED_LEAST    64
+#define TIMED_SHIFT_MS 4
 
 #define FAILURE_SCORE_FADES_MS 10000.0
 /* Servers with this many times the failure score of the others account for an alarm. */
@@ -351,6 +356,31 @@ static bool request_meters_has_bad_server(struct history_row *const *rows,
 	return worst > BAD_TIMES * others / (double)MAX(peers, 1);
 }
 
+/* HAProxy has only a moving average in whole milliseconds, which takes many minutes to follow a quiet
+ * service. The latest requests' own time is derived from how it has moved, unless that is rounding. */
+static void request_meters_add_timing(struct history_row *own, int64_t requests)
+{
+	const struct served_readings *r = own->served;
+	struct request_meter_mean *means = own->meter.means;
+	const struct request_meter_mean now = { r->last.of[SERVED_MEAN_MS],
+						r->last.of[SERVED_REQUESTS] };
+	if (means[1].requests == 0)
+		means[0] = means[1] =
+			(struct request_meter_mean){ r->previous.of[SERVED_MEAN_MS],
+						     r->previous.of[SERVED_REQUESTS] };
+	if (now.requests - means[1].requests >= TIMED_LEAST ||
+	    llabs(now.ms - means[1].ms) >= TIMED_SHIFT_MS) {
+		means[0] = means[1];
+		means[1] = now;
+	}
+	const int64_t ms = llabs(now.ms - means[0].ms) <= 1
+				   ? now.ms
+				   : requests_recent_mean(means[0].ms, means[0].requests, now.ms,
+							  now.requests);
+	own->meter.whole->timing.timed += (float)requests;
+	own->meter.whole->timing.response_ms += (float)requests * (float)MAX(ms, 0);
+}
+
 /* Adds an increase to the round, with what the open requests and the servers say about it. */
 static void request_meters_add_increase(struct history_row *const *rows,
 					const struct served_proxy *served,
@@ -401,6 +431,9 @@ static void request_meters_add_increase(struct history_row *const *rows,
 		more->counted_ms = reading->is_reloaded && reading->uptime_ms >= 0
 					   ? reading->uptime_ms + CLOCK_SECOND_MS / 2
 					   : more->ms;
+	meter->timing.seen_ms = MAX(meter->timing.seen_ms, (float)more->ms);
+	if (more->timing.requests > 0)
+		request_meters_add_timing(own, more->timing.requests);
 	request_series_merge(&meter->round, more);
 }
 
@@ -544,6 +577,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	}
 	if (!reading->is_comparable) {
 		request_meters_drop_backlog(own);
+		own->meter.means[1].requests = 0;
 		/* A former process keeps the long sessions. If there were hardly any, that must stay
 		 * known, or a hang would pass for a new pool. */
 		struct session_length *sessions = &meter->series.sessions;
@@ -638,23 +672,32 @@ static int64_t request_meters_find_counted_ms(const struct request_meter *meter,
 	return MAX((int64_t)MIN(ms, (double)(sum.ms + late_ms)), sum.ms);
 }
 
-/* HAProxy has only a moving average in whole milliseconds. A few requests' own time, as derived from
- * that, counts only if its rounding cannot explain the difference. */
-static void request_meters_log_round(struct request_meter *meter)
+/* Whether the HAProxy that had the last requests cannot be read. */
+static bool request_meters_has_lost_carrier(const struct request_meter *meter,
+					    const struct snapshot *snapshot)
 {
-	const struct served_delay *timing = &meter->round.timing;
-	const bool is_rounding =
-		timing->before_ms > 0 &&
-		(double)llabs(timing->ms - timing->before_ms) * (double)timing->requests <=
-			SERVED_MEAN_SAMPLES + (double)timing->requests;
-	const int64_t response_ms = is_rounding ? timing->before_ms : timing->ms;
-	trend_log_add(&meter->log, meter->seen_ms,
-		      (struct trend_counts){ .seen_ms = (float)meter->round.ms,
-					     .requests = (float)meter->ended.all,
-					     .failed = (float)meter->ended.failed,
-					     .timed = (float)timing->requests,
-					     .response_ms = (float)timing->requests *
-							    (float)response_ms });
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->instance != NULL && visibility_is_lost(source) &&
+		    hash_text(1, source->instance) == meter->carrier)
+			return true;
+	}
+	return false;
+}
+
+/* A standby's silence is no sign that there were no requests. An HAProxy that is back has those of
+ * its whole absence, which would be a spike if the others have logged that time. */
+static void request_meters_log_round(struct request_meter *meter, const struct snapshot *snapshot)
+{
+	struct trend_counts counts = meter->timing;
+	const float unlogged_ms = (float)(meter->seen_ms - meter->log.read_ms);
+	if (counts.seen_ms > unlogged_ms + TALLY_GAP_MS ||
+	    (meter->ended.all == 0 && request_meters_has_lost_carrier(meter, snapshot)))
+		return;
+	counts.seen_ms = MIN(counts.seen_ms, unlogged_ms);
+	counts.requests = (float)meter->ended.all;
+	counts.failed = (float)meter->ended.failed;
+	trend_log_add(&meter->log, meter->seen_ms, counts);
 }
 
 /* `service` is the backend if that has servers, or NULL. */
@@ -717,10 +760,11 @@ static void request_meters_end_round(struct history *history, struct request_met
 	meter->cached -= (double)cached;
 	meter->ended.all = requests_clamp(meter->ended.all + cached);
 	if (series->type == HAP_BACKEND && history->is_continuous)
-		request_meters_log_round(meter);
+		request_meters_log_round(meter, cluster->snapshot);
 	if (history->meter_tap.round != NULL)
 		history->meter_tap.round(history->meter_tap.user, meter);
 	meter->ended = (struct request_sum){ 0 };
+	meter->timing = (struct trend_counts){ 0 };
 	*round = (struct request_increase){ 0 };
 }
 

@@ -424,17 +424,20 @@ int64_t requests_more(const struct served_readings *readings, enum requests_coun
 	return requests_increase(&readings->first, &readings->last, count);
 }
 
+/* TIME_STATS_SAMPLES in HAProxy. */
+#define MEAN_SAMPLES 512
+
 int64_t requests_recent_mean(int64_t mean_before, int64_t requests_before, int64_t mean,
 			     int64_t requests)
 {
 	if (requests <= requests_before || mean < 0)
 		return -1;
 	if (requests_before <= 0 || mean_before < 0 ||
-	    requests - requests_before > 8 * SERVED_MEAN_SAMPLES)
+	    requests - requests_before > 8 * MEAN_SAMPLES)
 		return mean;
 	double kept = 1; /* the weight of the earlier requests in the new average */
 	for (int64_t n = requests_before + 1; n <= requests; n++)
-		kept *= 1 - 1.0 / (double)MIN(n, SERVED_MEAN_SAMPLES);
+		kept *= 1 - 1.0 / (double)MIN(n, MEAN_SAMPLES);
 	double recent = ((double)mean - kept * (double)mean_before) / (1 - kept);
 	return recent < 0 ? 0 : (int64_t)MIN(recent, (double)CLOCK_DAY_MS);
 }

@@ -123,9 +123,6 @@ struct served_delay {
 	int64_t span_ms;
 };
 
-/* The requests in HAProxy's moving averages: its TIME_STATS_SAMPLES. */
-#define SERVED_MEAN_SAMPLES 512
-
 /* A shorter response time is never a delay. */
 #define SERVED_DELAY_MS 2000
 
