@@ -21,9 +21,11 @@
 #include "base/log.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "cli/demo/balancer.h"
 #include "cli/demo/demo.h"
 #include "config/settings.h"
 #include "console/console.h"
+#include "diagnosis/changes/request_meters.h"
 #include "engine/simulation.h"
 #include "model/remedy.h"
 
@@ -186,6 +188,20 @@ static const struct cluster_settings *demo_cluster(void *user)
 	return &simulation->cluster;
 }
 
+static void demo_add_counts(void *history, const char *backend, int64_t end_ms,
+			    struct trend_counts counts)
+{
+	trend_log_add(&request_meters_get(history, HAP_BACKEND, backend)->log, end_ms, counts);
+}
+
+/* The recording of its last days takes a while, and has few counts. */
+static void demo_fill_trends(void *user, struct history *history)
+{
+	const struct demo_simulation *simulation = user;
+	balancer_run_past((uint64_t)settings_number(simulation->settings, OPT_SEED),
+			  clock_wall_ms(), demo_add_counts, history);
+}
+
 static bool demo_run_step(void *user, const struct step *step,
 			  void (*done)(void *done_user, const struct error *err), void *done_user,
 			  struct error *err)
@@ -229,6 +245,7 @@ int demo_show(const struct settings *settings, cluster_display display)
 		.start = demo_begin,
 		.cluster = demo_cluster,
 		.recording = demo_recording,
+		.fill_trends = demo_fill_trends,
 		.stop = demo_stop,
 		.act = demo_run_step,
 		.can = demo_can,

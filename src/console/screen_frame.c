@@ -13,6 +13,7 @@
 #include "model/problem.h"
 #include "model/world.h"
 #include "report/problems/planned.h"
+#include "report/tables/track_record.h"
 #include "report/tables/verdict.h"
 #include "ui/chrome.h"
 #include "ui/keymap.h"
@@ -73,8 +74,10 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 	width -= VERDICT_MARGIN + text_width(when) + text_width(age);
 	chrome->verdict = verdict.mark;
 	chrome->verdict_warning = verdict.earlier;
-	chrome->verdict_text =
-		arena_printf(arena, "%s%s%s", when, verdict_line(&verdict, width, arena), age);
+	const char *line = verdict_line(&verdict, width, arena);
+	const char *record =
+		is_sum ? "" : track_record_text(wc, world->now_ms, width - text_width(line), arena);
+	chrome->verdict_text = arena_printf(arena, "%s%s%s%s", when, line, age, record);
 }
 
 static void screen_frame_banner(const struct world *world, const struct world_cluster *wc,

@@ -198,6 +198,8 @@ static void fleet_make_engines(struct fleet *fleet, const struct cluster_setting
 		if (simulation != NULL && simulation->past != NULL)
 			engine_take_history(member->engine,
 					    simulation->past->history(simulation->user));
+		if (simulation != NULL && simulation->fill_trends != NULL && !fleet->options.once)
+			simulation->fill_trends(simulation->user, engine_history(member->engine));
 	}
 }
 

@@ -52,6 +52,8 @@ struct simulation {
 	/* Returns a recording of its last days, which is valid until stop, or NULL while there is none yet: called each
 	 * second until then. May be NULL if there will be none. */
 	const char *(*recording)(void *user);
+	/* Gives a new history the trends from before the start. May be NULL. */
+	void (*fill_trends)(void *user, struct history *history);
 	/* Called at the end, also after a failed start, while loop and I/O engine still exist. */
 	void (*stop)(void *user);
 	/* Carries out a step on the simulation, and calls `done` once from the loop; `err` is NULL on success. False with `err`

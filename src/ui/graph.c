@@ -11,11 +11,6 @@
 
 static const char *const signs[LEVELS + 1] = { "▁", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
 
-bool graph_is_flat(const struct series *series)
-{
-	return series_least(series) == series_most(series);
-}
-
 /* The scale begins at zero, since a filled area is read as an amount. Zero has a line, too. */
 static void graph_draw_value(struct surface *surface, struct rect column, int32_t value,
 			     int32_t most)
@@ -67,18 +62,6 @@ void graph_draw_values(struct surface *surface, struct rect rect, const int32_t 
 	}
 }
 
-void graph_draw(struct surface *surface, struct rect rect, const struct series *series)
-{
-	int wide = MAX(rect.width / SERIES_LENGTH, 1);
-	size_t room = rect.width > 0 ? (size_t)(rect.width / wide) : 0;
-	size_t first = series->count > room ? series->count - room : 0;
-	for (size_t i = first; i < series->count; i++) {
-		struct rect column = { rect.x + (int)(i - first) * wide, rect.y, wide,
-				       rect.height };
-		graph_draw_value(surface, column, series_at(series, i), series_most(series));
-	}
-}
-
 #define BAR_NEAR 80 /* percent */
 
 void graph_draw_bar(struct surface *surface, struct rect clip, int x, int y, int width,
@@ -119,6 +102,11 @@ static int graph_linear_level(int64_t value, int64_t most)
 	return MAX(level, 1);
 }
 
+void graph_draw_level(struct surface *surface, struct rect line, int x, int level, enum role role)
+{
+	surface_text(surface, line, x, line.y, 1, level == 0 ? ROLE_BAR_EMPTY : role, signs[level]);
+}
+
 void graph_draw_strip(struct surface *surface, struct rect clip, int x, int y, int width,
 		      const struct series *series, int64_t most)
 {
@@ -136,10 +124,7 @@ void graph_draw_strip(struct surface *surface, struct rect clip, int x, int y, i
 			continue;
 		}
 		int level = log ? graph_log_level(value) : graph_linear_level(value, most);
-		surface_text(surface, clip, x + i, y, 1,
-			     level == 0 ? ROLE_BAR_EMPTY
-			     : log      ? ROLE_DIM
-					: ROLE_BAR,
-			     signs[level]);
+		graph_draw_level(surface, rect_cut(clip, (struct rect){ x, y, width, 1 }), x + i,
+				 level, log ? ROLE_DIM : ROLE_BAR);
 	}
 }

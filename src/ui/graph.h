@@ -11,19 +11,15 @@
 #include "model/series.h"
 #include "ui/surface.h"
 
-/* Whether the number never changes: a text is then better than a graph. */
-bool graph_is_flat(const struct series *series);
-
-/* The same for plain values, which may differ by a tenth. SERIES_GAP: no value. */
+/* Whether the values differ by at most a tenth: a text is then better than a graph. SERIES_GAP: no value. */
 bool graph_is_calm(const int32_t *values, size_t count);
 
 /* Draws values over the whole width. If there are more values than columns, each column has the highest of its values. */
 void graph_draw_values(struct surface *surface, struct rect rect, const int32_t *values,
 		       size_t count);
 
-/* Draws readings from the left edge on, each as wide as there is room for. The scale goes from zero to the highest
- * reading, which the caller has to show. */
-void graph_draw(struct surface *surface, struct rect rect, const struct series *series);
+/* Draws one cell of a line, from 1 to 8 eighths high. Level 0 is a faint baseline. */
+void graph_draw_level(struct surface *surface, struct rect line, int x, int level, enum role role);
 
 /* A bar of `width` cells: a warning from 80 % on, and critical when the limit is reached. More than nothing fills at least one. */
 void graph_draw_bar(struct surface *surface, struct rect clip, int x, int y, int width,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Draws the load of a cluster: sessions near their limit, and a graph of all sessions. */
+/* Draws the load of a cluster: sessions near their limit, and a graph of the last day's. */
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,7 +10,6 @@
 
 #include "base/clock.h"
 #include "base/text.h"
-#include "diagnosis/changes/history.h"
 #include "model/day.h"
 #include "ui/graph.h"
 #include "ui/spacing.h"
@@ -22,41 +21,6 @@
 #define NEAR_MAX     4
 #define BAR_WIDTH    12
 #define NUMBERS      18 /* columns of "1200 of 2000" */
-
-/* Adds up the sessions of all frontends for each reading. */
-static struct series load_sum_sessions(const struct world_cluster *wc)
-{
-	int64_t sums[SERIES_LENGTH];
-	struct series all = { .count = 0 };
-	memset(sums, -1, sizeof(sums));
-	for (size_t i = 0; wc->history != NULL && i < wc->cluster->proxy_count; i++) {
-		if (wc->cluster->proxies[i].row->type != HAP_FRONTEND)
-			continue;
-		const struct history_row *row = history_proxy(wc->history, wc->cluster, i);
-		const struct series *one = row == NULL ? NULL : row->sessions;
-		for (size_t back = 1; one != NULL && back <= one->count; back++) {
-			int64_t *sum = &sums[SERIES_LENGTH - back];
-			int32_t value = series_at(one, one->count - back);
-			if (value != SERIES_GAP)
-				*sum = MAX(*sum, 0) + value;
-		}
-	}
-	for (size_t i = 0; i < SERIES_LENGTH; i++) {
-		if (sums[i] >= 0 || all.count > 0)
-			series_push(&all, sums[i]);
-	}
-	return all;
-}
-
-/* A graph of fewer readings looks broken. */
-#define READINGS_LEAST 8
-
-/* Whether a graph shows more than a number would. In ASCII it would be hard to read. */
-static bool load_needs_graph(const struct series *all, bool ascii)
-{
-	return !ascii && all->count >= READINGS_LEAST && series_most(all) > FEW &&
-	       !graph_is_flat(all);
-}
 
 /* The last day from the recording: new sessions per minute, of all services together. */
 struct past {
@@ -218,31 +182,13 @@ static int load_draw_limits(const struct world_cluster *wc, struct surface *surf
 	return count + 2;
 }
 
-static int load_draw_sessions(const struct world_cluster *wc, struct surface *surface,
-			      struct rect rect)
-{
-	struct past past;
-	if (load_find_past(wc->day, surface->ascii, &past))
-		return load_draw_past(wc->day, &past, surface, rect);
-	const struct series all = load_sum_sessions(wc);
-	char title[64];
-	if (rect.height < GRAPH_HEIGHT + 1 || !load_needs_graph(&all, surface->ascii))
-		return 0;
-	snprintf(title, sizeof(title),
-		 "Sessions: %" PRId32 " now, %" PRId32 " to %" PRId32 " recently",
-		 series_at(&all, all.count - 1u), series_least(&all), series_most(&all));
-	struct rect place = parts_section(surface, rect, title);
-	place.x += 2;
-	place.width -= 2;
-	place.height = GRAPH_HEIGHT;
-	graph_draw(surface, place, &all);
-	return GRAPH_HEIGHT + 2;
-}
-
 int load_draw(const struct world_cluster *wc, struct surface *surface, struct rect rect)
 {
+	struct past past;
 	int limits = load_draw_limits(wc, surface, rect);
 	rect.y += limits;
 	rect.height -= limits;
-	return limits + load_draw_sessions(wc, surface, rect);
+	if (!load_find_past(wc->day, surface->ascii, &past))
+		return limits;
+	return limits + load_draw_past(wc->day, &past, surface, rect);
 }

@@ -15,20 +15,18 @@
 #include "base/text.h"
 #include "report/tables/table.h"
 #include "ui/spacing.h"
+#include "views/matrix_trends.h"
 
 struct matrix_canvas {
 	const struct matrix *matrix;
 	const struct matrix_layout *layout;
+	const struct world_cluster *wc;
+	int64_t now_ms;
 	struct surface *surface;
 	uint8_t *positions; /* for each column: its index into layout.places */
 	uint32_t selected;
 	bool is_large;
 };
-
-int matrix_draw_row_y(const struct matrix_layout *layout, size_t n)
-{
-	return layout->rect.y + layout->header_height + ((int)n + 1) * layout->row_step - 1;
-}
 
 static int matrix_draw_text(const struct matrix_canvas *canvas, int x, int y, enum role role,
 			    const char *text)
@@ -218,19 +216,26 @@ static void matrix_draw_label(const struct matrix_canvas *canvas, const struct m
 		row->mark, row->is_stale);
 }
 
-static void matrix_draw_row(const struct matrix_canvas *canvas, const struct matrix_row *row, int y)
+static void matrix_draw_row(const struct matrix_canvas *canvas, size_t n)
 {
 	const struct matrix_layout *layout = canvas->layout;
+	const struct matrix_row *row = &canvas->matrix->rows[layout->rows[layout->top + n]];
+	const int y = matrix_layout_row_y(layout, n);
 	const enum role state = matrix_draw_word_role(row->mark, row->is_stale, ROLE_TEXT);
 	char text[MATRIX_NOTE_SIZE];
 	const char *note = layout->note_width > 0 ? matrix_layout_note(row, text) : "";
 	int end = layout->rect.x + layout->rect.width;
+	if (layout->trend_count > 0 && matrix_trends_draw_row(canvas->matrix, layout, n, canvas->wc,
+							      canvas->now_ms, canvas->surface)) {
+		end = matrix_layout_trend_x(layout, 0) - 1;
+		note = row->state != NULL ? note : "";
+	}
 	matrix_draw_label(canvas, row, y);
 	if (note[0] != '\0') {
 		const int x = layout->rect.x + layout->width - text_width(note);
 		const enum role rate = row->rate == 0 ? ROLE_DIM : ROLE_TEXT;
 		matrix_draw_text(canvas, x, y, row->state != NULL ? state : rate, note);
-		end = x - 1;
+		end = MIN(end, x - 1);
 	}
 	if (row->cell_count > 0)
 		matrix_draw_cells(canvas, row, y, end);
@@ -408,10 +413,30 @@ static void matrix_draw_fold(const struct matrix_canvas *canvas, int y)
 		matrix_draw_folded_names(canvas, layout->rect.x + SPACE_SIGN + width + 1, y);
 }
 
-int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout, uint32_t selected,
-		bool is_large, struct surface *surface)
+/* Says in the header's corner how stale the data is, or else how many nodes are online. */
+static void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout *layout,
+			       const struct world_cluster *wc, int64_t now_ms,
+			       struct surface *surface)
+{
+	const struct matrix_origin *origin = &matrix->origin;
+	char phrase[64];
+	const char *late = NULL;
+	if (origin->is_pacemaker_late || origin->is_haproxy_late)
+		late = layer_late_words(wc,
+					origin->is_pacemaker_late ? LAYER_PACEMAKER : LAYER_HAPROXY,
+					now_ms, phrase, sizeof(phrase));
+	const char *text = text_or(late, text_or(matrix->nodes, ""));
+	if (text_width(text) <= layout->label_width)
+		surface_text(surface, layout->rect, layout->rect.x + SPACE_SIGN, layout->rect.y, -1,
+			     late != NULL ? ROLE_STALE : ROLE_DIM, text);
+}
+
+void matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
+		 const struct world_cluster *wc, int64_t now_ms, uint32_t selected, bool is_large,
+		 struct surface *surface)
 {
 	const struct matrix_canvas canvas = { matrix,   layout,
+					      wc,       now_ms,
 					      surface,  xcalloc(matrix->column_count + 1, 1),
 					      selected, is_large };
 	for (size_t i = 0; i < matrix->column_count; i++)
@@ -425,28 +450,13 @@ int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
 		canvas.positions[position->column] = (uint8_t)i;
 		matrix_draw_heading(&canvas, position);
 	}
+	matrix_draw_corner(matrix, layout, wc, now_ms, surface);
+	if (layout->trend_count > 0)
+		matrix_trends_draw_header(matrix, layout, wc, now_ms, surface);
 	for (size_t i = 0; i < layout->row_count; i++)
-		matrix_draw_row(&canvas, &matrix->rows[layout->rows[layout->top + i]],
-				matrix_draw_row_y(layout, i));
+		matrix_draw_row(&canvas, i);
 	const int lines = layout->header_height + (int)layout->row_count * layout->row_step;
 	if (layout->fold_height > 0)
 		matrix_draw_fold(&canvas, layout->rect.y + lines);
 	free(canvas.positions);
-	return MIN(lines + layout->fold_height, layout->rect.height);
-}
-
-void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout *layout,
-			const struct world_cluster *wc, int64_t now_ms, struct surface *surface)
-{
-	const struct matrix_origin *origin = &matrix->origin;
-	char phrase[64];
-	const char *late = NULL;
-	if (origin->is_pacemaker_late || origin->is_haproxy_late)
-		late = layer_late_words(wc,
-					origin->is_pacemaker_late ? LAYER_PACEMAKER : LAYER_HAPROXY,
-					now_ms, phrase, sizeof(phrase));
-	const char *text = text_or(late, text_or(matrix->nodes, ""));
-	if (text_width(text) <= layout->label_width)
-		surface_text(surface, layout->rect, layout->rect.x + SPACE_SIGN, layout->rect.y, -1,
-			     late != NULL ? ROLE_STALE : ROLE_DIM, text);
 }

@@ -9,14 +9,7 @@
 #include "views/matrix_layout.h"
 
 /* A word that is longer than its column goes on into empty cells, but not into the `selected`
- * column, which may be MATRIX_NONE. With `is_large`, critical cells are filled. Returns the lines
- * that it took. */
-int matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout, uint32_t selected,
-		bool is_large, struct surface *surface);
-
-/* Says in the header's corner how stale the data is, or else how many nodes are online. */
-void matrix_draw_corner(const struct matrix *matrix, const struct matrix_layout *layout,
-			const struct world_cluster *wc, int64_t now_ms, struct surface *surface);
-
-/* The line of the layout's nth visible row. */
-int matrix_draw_row_y(const struct matrix_layout *layout, size_t n);
+ * column, which may be MATRIX_NONE. With `is_large`, critical cells are filled. */
+void matrix_draw(const struct matrix *matrix, const struct matrix_layout *layout,
+		 const struct world_cluster *wc, int64_t now_ms, uint32_t selected, bool is_large,
+		 struct surface *surface);

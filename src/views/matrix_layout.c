@@ -29,18 +29,51 @@
 /* A grid of this many lines has one fold for failing services, and another for the rest. */
 #define FAILING_LINES_LEAST 6
 
-/* The first one with which all columns fit is taken; the last one if some are folded. */
-static const struct matrix_form {
+/* A folded grid of this many lines still spends one on the time axis. */
+#define AXIS_LINES_LEAST 10
+
+/* The room of trends, with the gaps before them. */
+#define TRENDS_AMPLE  67 /* three graphs of two minutes a column */
+#define TRENDS_ONE    18 /* one of three minutes a column */
+#define TRENDS_LEAST  13
+#define FOLDING_LEAST 56 /* the room after the labels from which a folded grid keeps a trend */
+
+struct matrix_form {
 	int word_most; /* longer words are shown only where the next cell is empty */
 	bool has_asides;
 	bool has_aliases;
 	bool is_brief;
 	bool has_notes;
-} matrix_forms[] = {
-	{ 16, true, true, false, true },  { 11, false, true, false, true },
-	{ 11, false, true, true, true },  { 11, false, false, true, true },
-	{ 7, false, false, true, true },  { 0, false, false, true, true },
-	{ 0, false, false, true, false }, { 7, false, false, true, true },
+	int gap; /* between columns */
+	int trend_room; /* 0: trends get only what is left */
+};
+
+/* The first one with which all columns fit is taken. */
+static const struct matrix_form matrix_forms[] = {
+	{ 16, true, true, false, true, SPACE_COLUMNS, TRENDS_AMPLE },
+	{ 11, false, true, false, true, SPACE_COLUMNS, TRENDS_ONE },
+	{ 11, false, false, true, true, SPACE_COLUMNS, TRENDS_ONE },
+	{ 11, false, false, true, true, 1, TRENDS_LEAST },
+	{ 16, true, true, false, true, SPACE_COLUMNS, 0 },
+	{ 11, false, true, false, true, SPACE_COLUMNS, 0 },
+	{ 11, false, true, true, true, SPACE_COLUMNS, 0 },
+	{ 11, false, false, true, true, SPACE_COLUMNS, 0 },
+	{ 7, false, false, true, true, SPACE_COLUMNS, 0 },
+	{ 0, false, false, true, true, SPACE_COLUMNS, 0 },
+	{ 0, false, false, true, false, SPACE_COLUMNS, 0 },
+};
+
+/* The first one that fits is taken, so latency goes first, and then errors. */
+static const struct matrix_trend_form {
+	size_t graphs;
+	int graph_least; /* columns */
+	int value_widths[TREND_MEASURE_COUNT]; /* 0: it is omitted */
+	enum matrix_past needs;
+} matrix_trend_forms[] = {
+	{ 3, 8, { 6, 5, 6 }, MATRIX_PAST_RESPONSES },
+	{ 2, 8, { 6, 5, 7 }, MATRIX_PAST_RESPONSES },
+	{ 2, 8, { 6, 5 }, MATRIX_PAST_SESSIONS },
+	{ 1, 6, { 6 }, MATRIX_PAST_RUNS },
 };
 
 int matrix_layout_header_height(const struct matrix *matrix)
@@ -56,12 +89,19 @@ int matrix_layout_height(const struct matrix *matrix)
 {
 	if (matrix->row_count + matrix->column_count == 0)
 		return 0;
-	return matrix_layout_header_height(matrix) + (int)MIN(matrix->row_count, LINES_MOST);
+	const int header =
+		matrix->past != MATRIX_PAST_NONE ? 2 : matrix_layout_header_height(matrix);
+	return header + (int)MIN(matrix->row_count, LINES_MOST);
 }
 
-/* The nodes' states give way to the only row. */
+/* The nodes' states give way to the only row, and the time axis to one of a few. */
 static int matrix_layout_fit_header(const struct matrix *matrix, int height)
 {
+	const size_t lines = (size_t)MAX(height, 0);
+	const size_t folded_least = MAX(AXIS_LINES_LEAST, matrix->urgent_rows + 3);
+	if (matrix->past != MATRIX_PAST_NONE &&
+	    (lines > matrix->row_count ? lines > matrix->row_count + 1 : lines >= folded_least))
+		return 2;
 	return height <= 2 && matrix->row_count > 0 ? 1 : matrix_layout_header_height(matrix);
 }
 
@@ -78,6 +118,11 @@ size_t matrix_layout_capacity(const struct matrix *matrix, int height)
 	const bool folds_failing = lines >= FAILING_LINES_LEAST && matrix->tally.failing >= lines &&
 				   matrix->tally.failing + 1 < matrix->row_count;
 	return lines - (has_names || folds_failing ? 2 : 1);
+}
+
+int matrix_layout_row_y(const struct matrix_layout *layout, size_t n)
+{
+	return layout->rect.y + layout->header_height + ((int)n + 1) * layout->row_step - 1;
 }
 
 uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t position)
@@ -117,7 +162,7 @@ static void matrix_layout_measure_rows(struct matrix_layout *layout, const struc
 				       const struct matrix_form *form)
 {
 	layout->label_width = MAX(CORNER_WIDTH, text_width(text_or(matrix->nodes, "")));
-	layout->note_width = 0;
+	layout->note_width = layout->state_width = 0;
 	for (size_t i = 0; i < layout->row_count; i++) {
 		char text[MATRIX_NOTE_SIZE];
 		const struct matrix_row *row = &matrix->rows[layout->rows[layout->top + i]];
@@ -126,6 +171,8 @@ static void matrix_layout_measure_rows(struct matrix_layout *layout, const struc
 					  ? matrix_layout_label_width(row)
 					  : text_width(matrix_short_name(row));
 		layout->label_width = MAX(layout->label_width, label);
+		if (row->state != NULL)
+			layout->state_width = MAX(layout->state_width, note);
 		if (form->has_notes && note > 0)
 			layout->note_width = MAX(layout->note_width, MAX(note, RATE_WIDTH));
 	}
@@ -153,20 +200,22 @@ static int matrix_layout_column_width(const struct matrix_layout *layout,
 static bool matrix_layout_place_columns(struct matrix_layout *layout, const struct matrix *matrix,
 					const struct matrix_form *form, bool is_folded)
 {
-	const int note = layout->note_width > 0 ? SPACE_COLUMNS + layout->note_width : 0;
+	int note = layout->note_width > 0 ? SPACE_COLUMNS + layout->note_width : 0;
+	if (form->trend_room > 0)
+		note = form->trend_room + MAX(layout->state_width - RATE_WIDTH, 0);
 	const int room = layout->rect.width - note - (is_folded ? SPACE_COLUMNS + FOLDED_WIDTH : 0);
-	int x = SPACE_SIGN + layout->label_width;
+	/* The labels keep the whole gap. */
+	int x = SPACE_SIGN + layout->label_width + SPACE_COLUMNS - form->gap;
 	layout->position_count = 0;
 	for (size_t i = layout->left;
 	     i < matrix->column_count && layout->position_count < MATRIX_SHOWN_MOST; i++) {
 		const uint32_t column = matrix_layout_column(matrix, is_folded, i);
 		const int width = matrix_layout_column_width(layout, matrix, column, form);
-		if (x + SPACE_COLUMNS + width > room && (!is_folded || layout->position_count > 0))
+		if (x + form->gap + width > room && (!is_folded || layout->position_count > 0))
 			break;
 		layout->positions[layout->position_count++] =
-			(struct matrix_position){ column, layout->rect.x + x + SPACE_COLUMNS,
-						  width };
-		x += SPACE_COLUMNS + width;
+			(struct matrix_position){ column, layout->rect.x + x + form->gap, width };
+		x += form->gap + width;
 	}
 	layout->folded_columns = matrix->column_count - layout->position_count;
 	if (is_folded && layout->folded_columns > 0) {
@@ -182,19 +231,77 @@ static bool matrix_layout_place_columns(struct matrix_layout *layout, const stru
 static void matrix_layout_fold_columns(struct matrix_layout *layout, const struct matrix *matrix,
 				       const struct matrix_window *window)
 {
-	const struct matrix_form *form = &matrix_forms[ARRAY_SIZE(matrix_forms) - 1];
+	struct matrix_form form = { 7, false, false, true, true, SPACE_COLUMNS, 0 };
 	const size_t wanted = matrix_layout_position(matrix, true, window->column);
-	matrix_layout_measure_rows(layout, matrix, form);
+	matrix_layout_measure_rows(layout, matrix, &form);
 	const int room = layout->rect.width - SPACE_SIGN - SPACE_COLUMNS - COLUMN_LEAST;
 	layout->label_width = MAX(MIN(layout->label_width, room), 0);
 	if (layout->label_width + layout->note_width + FOLDED_WIDTH + 2 * SPACE_COLUMNS > room)
 		layout->note_width = 0;
+	if (matrix->past != MATRIX_PAST_NONE &&
+	    layout->rect.width - layout->label_width - layout->state_width >= FOLDING_LEAST)
+		form.trend_room = MAX(TRENDS_ONE, layout->rect.width / 4);
 	layout->left = wanted < matrix->column_count ? MIN(window->left, wanted) : 0;
 	for (;; layout->left++) {
-		matrix_layout_place_columns(layout, matrix, form, true);
+		matrix_layout_place_columns(layout, matrix, &form, true);
 		if (wanted == matrix->column_count ||
 		    wanted < layout->left + matrix->column_count - layout->folded_columns)
 			break;
+	}
+}
+
+/* A graph's columns divide a trend's buckets evenly, unless it has very few. */
+static int matrix_layout_round_graph(int width)
+{
+	width = MIN(width, TREND_BUCKETS);
+	while (width > 10 && TREND_BUCKETS % width != 0)
+		width--;
+	return width;
+}
+
+/* Puts trends into the room after the columns. A single one shares its value's place with the rows'
+ * states. Returns whether they fit. */
+static bool matrix_layout_place_trends(struct matrix_layout *layout,
+				       const struct matrix_trend_form *form, int from, int gap)
+{
+	struct matrix_trend_column columns[TREND_MEASURE_COUNT];
+	const int state = layout->state_width;
+	int offset = form->graphs > 1 && state > 0 ? gap + state : 0;
+	int fixed = offset;
+	size_t count = 0;
+	for (; count < TREND_MEASURE_COUNT && form->value_widths[count] > 0; count++) {
+		columns[count].value_width =
+			MAX(form->value_widths[count], form->graphs == 1 ? state + 1 : 0);
+		fixed += gap + columns[count].value_width;
+	}
+	const int width =
+		matrix_layout_round_graph((layout->rect.width - from - fixed) / (int)form->graphs);
+	if (width < form->graph_least)
+		return false;
+	for (size_t i = count; i-- > 0; offset += gap) {
+		columns[i].graph_width = i < form->graphs ? width : 0;
+		offset += columns[i].graph_width + columns[i].value_width;
+		columns[i].offset = offset;
+		layout->trends[i] = columns[i];
+	}
+	layout->trend_count = count;
+	layout->note_width = state;
+	layout->width = from + offset;
+	return true;
+}
+
+static void matrix_layout_add_trends(struct matrix_layout *layout, const struct matrix *matrix,
+				     int gap)
+{
+	int from = SPACE_SIGN + layout->label_width;
+	if (layout->position_count > 0) {
+		const struct matrix_position *last = &layout->positions[layout->position_count - 1];
+		from = last->x + last->width - layout->rect.x;
+	}
+	for (size_t i = 0; i < ARRAY_SIZE(matrix_trend_forms); i++) {
+		if (matrix->past >= matrix_trend_forms[i].needs &&
+		    matrix_layout_place_trends(layout, &matrix_trend_forms[i], from, gap))
+			return;
 	}
 }
 
@@ -239,13 +346,17 @@ struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect
 	layout.fold_height = is_whole ? 0 : MAX(lines - (int)layout.row_count, 0);
 	if (window->is_large && is_whole && lines >= 2 * (int)layout.row_count)
 		layout.row_step = 2;
-	bool fits = false;
-	for (size_t i = 0; i + 1 < ARRAY_SIZE(matrix_forms) && !fits; i++) {
+	const struct matrix_form *form = NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(matrix_forms) && form == NULL; i++) {
+		if (matrix_forms[i].trend_room > 0 && matrix->past == MATRIX_PAST_NONE)
+			continue;
 		matrix_layout_measure_rows(&layout, matrix, &matrix_forms[i]);
-		fits = matrix_layout_place_columns(&layout, matrix, &matrix_forms[i], false);
+		if (matrix_layout_place_columns(&layout, matrix, &matrix_forms[i], false))
+			form = &matrix_forms[i];
 	}
-	if (!fits)
+	if (form == NULL)
 		matrix_layout_fold_columns(&layout, matrix, window);
+	matrix_layout_add_trends(&layout, matrix, form == NULL ? SPACE_COLUMNS : form->gap);
 	if (window->is_large)
 		matrix_layout_spread(&layout, matrix);
 	return layout;

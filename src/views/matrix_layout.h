@@ -2,11 +2,12 @@
 /* Copyright The holter authors */
 
 /* Which rows and columns of a matrix fit a rectangle, and where. If not all do, the most urgent come
- * first and the rest are folded. Details give way before a column does, and a column before a name
- * is cut. */
+ * first and the rest are folded. Details give way before the last trend does, that before a column,
+ * and a column before a name is cut. */
 
 #pragma once
 
+#include "model/trend.h"
 #include "report/tables/matrix.h"
 #include "ui/surface.h"
 
@@ -27,6 +28,13 @@ struct matrix_position {
 	int width; /* without the gap after it */
 };
 
+/* A graph, and the current value after it. */
+struct matrix_trend_column {
+	int offset; /* from the layout's right edge to its start */
+	int graph_width; /* 0: it has only the value */
+	int value_width; /* with the blank before it */
+};
+
 struct matrix_layout {
 	struct rect rect;
 	const uint32_t *rows; /* all, in this layout's order */
@@ -41,11 +49,14 @@ struct matrix_layout {
 	size_t left;
 	size_t folded_columns;
 	bool is_brief; /* the columns have their brief names */
+	struct matrix_trend_column trends[TREND_MEASURE_COUNT]; /* by enum trend_measure */
+	size_t trend_count;
 	int note_width; /* 0: no room */
+	int state_width; /* the same without the rates */
 	int width; /* that is used */
 };
 
-/* The lines that the header takes, and those that all rows need with it. */
+/* The lines that the header needs, and those of all rows with the header and its time axis. */
 int matrix_layout_header_height(const struct matrix *matrix);
 int matrix_layout_height(const struct matrix *matrix);
 
@@ -54,6 +65,14 @@ size_t matrix_layout_capacity(const struct matrix *matrix, int height);
 
 struct matrix_layout matrix_layout_make(const struct matrix *matrix, struct rect rect,
 					const struct matrix_window *window);
+
+/* The line of the nth visible row. */
+int matrix_layout_row_y(const struct matrix_layout *layout, size_t n);
+
+static inline int matrix_layout_trend_x(const struct matrix_layout *layout, size_t index)
+{
+	return layout->rect.x + layout->width - layout->trends[index].offset;
+}
 
 /* The column at a place in the layout's order, and the reverse. */
 uint32_t matrix_layout_column(const struct matrix *matrix, bool is_ranked, size_t position);

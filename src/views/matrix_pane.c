@@ -112,7 +112,7 @@ static void matrix_pane_draw_selection(const struct matrix_pane *pane, struct su
 	const uint32_t column = matrix_pane_column(pane);
 	struct rect area = { layout->rect.x, layout->rect.y, SPACE_SIGN + layout->label_width, 1 };
 	if (pane->list.cursor > 0)
-		area.y = matrix_draw_row_y(layout, pane->list.cursor - 1 - layout->top);
+		area.y = matrix_layout_row_y(layout, pane->list.cursor - 1 - layout->top);
 	for (size_t i = 0; column != MATRIX_NONE && i < layout->position_count; i++) {
 		if (layout->positions[i].column == column) {
 			area.x = layout->positions[i].x;
@@ -128,9 +128,8 @@ void matrix_pane_draw(struct matrix_pane *pane, const struct world_cluster *wc, 
 		      struct surface *surface, struct rect rect, bool focus)
 {
 	matrix_pane_lay_out(pane, rect);
-	matrix_draw(&pane->matrix, &pane->layout, focus ? matrix_pane_column(pane) : MATRIX_NONE,
-		    false, surface);
-	matrix_draw_corner(&pane->matrix, &pane->layout, wc, now_ms, surface);
+	matrix_draw(&pane->matrix, &pane->layout, wc, now_ms,
+		    focus ? matrix_pane_column(pane) : MATRIX_NONE, false, surface);
 	if (focus)
 		matrix_pane_draw_selection(pane, surface);
 }

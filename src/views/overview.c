@@ -28,8 +28,7 @@
 #include "views/overview_problems.h"
 #include "views/parts.h"
 
-#define WIDE         150 /* columns from which panes stand side by side */
-#define FEW_NODES    4 /* with more, the grid gets more than half of a wide screen */
+#define WIDE         150 /* columns from which the panes below the grid stand side by side */
 #define FACTS_INDENT 14
 #define FACTS_LEAST  2 /* that are worth a pane */
 #define FACTS_FIRST  5 /* that come before the rest of a long grid */
@@ -293,6 +292,8 @@ static void overview_draw_problems(struct overview *o, const struct world_cluste
 				   int64_t now_ms, struct surface *surface, struct rect *rect)
 {
 	const struct matrix *matrix = &o->grid.matrix;
+	if (o->problems.count == 0) /* the headline says so */
+		return;
 	const int grid = matrix_layout_height(matrix);
 	const int critical = overview_critical_height(matrix);
 	const int urgent =
@@ -309,20 +310,15 @@ static void overview_draw_problems(struct overview *o, const struct world_cluste
 	take(rect, lines, 0);
 	/* The bottom of a frame is gap enough. */
 	const bool ends_in_frame = o->problems.framed && o->problems.count == 1;
-	if (o->problems.count > 0 && !ends_in_frame && rect->height > urgent)
+	if (!ends_in_frame && rect->height > urgent)
 		take(rect, 1, 0);
 }
 
-static void draw_stacked(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			 struct surface *surface, struct rect rect)
+/* `kept` lines stay for the recent changes. */
+static void overview_draw_stacked(struct overview *o, const struct world_cluster *wc,
+				  int64_t now_ms, struct surface *surface, struct rect rect,
+				  int kept)
 {
-	overview_draw_problems(o, wc, now_ms, surface, &rect);
-	const int grid = matrix_layout_height(&o->grid.matrix);
-	const int events = least(event_lines_height(&lately, wc, now_ms), EVENTS_FIRST);
-	const int kept = events > 0 ? events + 1 : 0;
-	const int first = most(GRID_FIRST, overview_critical_height(&o->grid.matrix));
-	const int lines = least(grid, most(first, rect.height - kept - FACTS_FIRST - 2));
-	overview_draw_grid(o, wc, now_ms, surface, take(&rect, lines, lines > 0));
 	const struct rect others = rect;
 	const int facts = most(rect.height - 1 - kept, least(rect.height - 1, FACTS_FIRST));
 	if (facts >= FACTS_LEAST) {
@@ -334,45 +330,36 @@ static void draw_stacked(struct overview *o, const struct world_cluster *wc, int
 	draw_selected(o, wc, now_ms, surface, rect);
 }
 
-/* The problems and the grid. Returns what is left below them. */
-static struct rect draw_left(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			     struct surface *surface, struct rect rect)
+/* The facts and sources are at the left, and the changes and the selected row at the right. */
+static void overview_draw_beside(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
+				 struct surface *surface, struct rect rect)
 {
-	struct rect inside = rect;
-	inside.width -=
-		o->problems.count > 0; /* the frame stays clear of the line between the halves */
-	overview_draw_problems(o, wc, now_ms, surface, &inside);
-	take(&rect, inside.y - rect.y, 0);
-	overview_draw_grid(o, wc, now_ms, surface,
-			   take(&rect, matrix_layout_height(&o->grid.matrix), 1));
-	return rect;
-}
-
-/* The facts, recent changes and sources. Returns what is left below them. */
-static struct rect draw_right(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			      struct surface *surface, struct rect rect)
-{
-	struct rect facts = parts_section(surface, rect, "Cluster");
-	take(&rect, 1 + draw_facts(o, wc, now_ms, surface, facts, FACTS_MAX), 1);
-	draw_changes(wc, now_ms, surface, &rect);
-	draw_sources(o, wc, now_ms, surface, &rect);
-	return rect;
-}
-
-static void draw_beside(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
-			struct surface *surface, struct rect rect)
-{
-	const bool has_many = o->grid.matrix.column_count > FEW_NODES;
-	struct rect left = { rect.x, rect.y, has_many ? rect.width * 3 / 5 : rect.width / 2,
-			     rect.height };
+	struct rect left = { rect.x, rect.y, rect.width / 2, rect.height };
 	struct rect right = { left.x + left.width + SPACE_BESIDE, rect.y,
 			      rect.width - left.width - SPACE_BESIDE, rect.height };
-	struct rect below_left = draw_left(o, wc, now_ms, surface, left);
-	struct rect below_right = draw_right(o, wc, now_ms, surface, right);
-	quieten(o, wc, surface, right);
-	draw_selected(o, wc, now_ms, surface,
-		      below_left.height > below_right.height ? below_left : below_right);
+	const struct rect facts = parts_section(surface, left, "Cluster");
+	take(&left, 1 + draw_facts(o, wc, now_ms, surface, facts, (size_t)facts.height), 1);
+	draw_sources(o, wc, now_ms, surface, &left);
+	draw_changes(wc, now_ms, surface, &right);
+	quieten(o, wc, surface, rect);
+	draw_selected(o, wc, now_ms, surface, right);
 	surface_vline(surface, rect, left.x + left.width + 1, rect.y, rect.height, ROLE_BORDER);
+}
+
+static void overview_draw_panes(struct overview *o, const struct world_cluster *wc, int64_t now_ms,
+				struct surface *surface, struct rect rect)
+{
+	overview_draw_problems(o, wc, now_ms, surface, &rect);
+	const int grid = matrix_layout_height(&o->grid.matrix);
+	const int events = least(event_lines_height(&lately, wc, now_ms), EVENTS_FIRST);
+	const int kept = events > 0 ? events + 1 : 0;
+	const int first = most(GRID_FIRST, overview_critical_height(&o->grid.matrix));
+	const int lines = least(grid, most(first, rect.height - kept - FACTS_FIRST - 2));
+	overview_draw_grid(o, wc, now_ms, surface, take(&rect, lines, lines > 0));
+	if (rect.width >= WIDE && rect.height > FACTS_LEAST)
+		overview_draw_beside(o, wc, now_ms, surface, rect);
+	else
+		overview_draw_stacked(o, wc, now_ms, surface, rect, kept);
 }
 
 /* The sources' own errors would only be its symptoms. */
@@ -460,10 +447,8 @@ static void draw(const struct world *world, void *state, struct surface *surface
 		take(&rect, event_lines_before(wc, world, surface, rect), 0);
 	if (empty)
 		draw_reading(o, wc, world->now_ms, surface, rect);
-	else if (rect.width >= WIDE)
-		draw_beside(o, wc, world->now_ms, surface, rect);
 	else
-		draw_stacked(o, wc, world->now_ms, surface, rect);
+		overview_draw_panes(o, wc, world->now_ms, surface, rect);
 }
 
 static enum view_result click(struct overview *o, const struct world_cluster *wc,
@@ -540,7 +525,8 @@ const struct view overview_view = {
 	.name = "overview",
 	.title = "Overview",
 	.digit = '1',
-	.help = "Problems, and a grid of resources and services by node.",
+	.help = "Problems, and a grid of resources and services by node, with their last 30 "
+		"minutes.",
 	.keys = keys,
 	.key_count = sizeof(keys) / sizeof(keys[0]),
 	.state_size = sizeof(struct overview),

@@ -300,8 +300,10 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 	}
 	if (wc->problems == NULL)
 		snprintf(title, sizeof(title), "Problems: not checked yet");
-	else if (count == 0)
+	else if (state->count == 0)
 		snprintf(title, sizeof(title), "Problems: none");
+	else if (count == 0)
+		snprintf(title, sizeof(title), "Recent incidents");
 	else if (effects > 0)
 		snprintf(title, sizeof(title), "%s: %zu, with %zu effect%s", word, count, effects,
 			 effects == 1 ? "" : "s");

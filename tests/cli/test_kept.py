@@ -138,11 +138,11 @@ class Kept(Screen):
             terminal.type(b"q")
             terminal.end()
 
-        terminal = open_cluster("a", b"Problems")
+        terminal = open_cluster("a", b"online")
         terminal.press(b"2", b"member")
         terminal.press(b"/n[12]\r", b"/n[12]")
         leave(terminal)
-        leave(open_cluster("b", b"Problems"))
+        leave(open_cluster("b", b"online"))
         # Nobody has hidden a row today: the filter is only at hand.
         terminal = open_cluster("a", b"member")
         self.assertNotIn(b"/n[12]", terminal.drawn())

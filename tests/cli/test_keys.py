@@ -153,7 +153,7 @@ class Keys(unittest.TestCase):
                     console = self.again(path)
                     # The message expires, also while the cluster is being read.
                     console.see(r"/console: not a holter state file; ignoring the file")
-                    console.see("Problems")
+                    console.see(keys.GRID)
                     self.quit(console)
 
     def test_of_a_state_of_another_version_what_is_known_is_taken_up(self):

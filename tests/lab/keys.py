@@ -24,6 +24,7 @@ TMUX = {
 MOUSE = {"Click": 0, "Wheel-Up": 64, "Wheel-Down": 65}  # and its buttons
 UNKNOWN = "does nothing here"
 APPLICATIONS = r"APPLICATION, NODE"
+GRID = r"^ +\d+/\d+ online "  # the corner of the overview's grid
 SERVICES = r"SERVICE +STATE|No known services"
 HELP = r"^ +Common +Views"  # the first line of the help
 
@@ -331,15 +332,15 @@ def overview(nodes):
     """The grid, whose header has the nodes. If a busy host delayed a poll earlier in the walk, the
     summary of that incident is above the grid and has the selection; G and j get past it."""
     return [
-        step("1", r"Problems: none"),
-        step("+", r"Problems: none"),
-        step("G", r"Problems: none"),
-        step("j", r"Problems: none"),
+        step("1", GRID),
+        step("+", GRID),
+        step("G", GRID),
+        step("j", GRID),
         step("g", rf">{nodes[0]}\b"),
         step("Right", rf">{nodes[1]}\b"),
-        step("Enter", rf"Nodes . {nodes[1]}|^ . {nodes[1]}  ", r"Problems: none"),
-        step("Esc", r"Problems: none"),
-        step("j", r"Problems: none", rf">{nodes[1]}\b"),  # from the header into the first row
+        step("Enter", rf"Nodes . {nodes[1]}|^ . {nodes[1]}  ", GRID),
+        step("Esc", GRID),
+        step("j", GRID, rf">{nodes[1]}\b"),  # from the header into the first row
     ]
 
 

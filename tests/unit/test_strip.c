@@ -70,19 +70,15 @@ static void it_is_seen_in_ascii(void **state)
 /* The same readings as a graph of two lines. */
 static void a_graph_has_several_lines_and_flat_ones_are_detected(void **state)
 {
-	static const int64_t values[] = { 0, 4, 8, -1, 1 };
+	static const int32_t values[] = { 0, 4, 8, SERIES_GAP, 1 };
 	/* From the lowest to the highest. */
 	static const uint32_t expected[2][5] = { { ' ', ' ', 0x2588, ' ', ' ' },
 						 { 0x2581, 0x2588, 0x2588, ' ', 0x2582 } };
-	struct series series = { .count = 0 };
 	struct surface surface;
-	assert_true(graph_is_flat(&series));
-	for (size_t i = 0; i < 5; i++) {
-		series_push(&series, values[i]);
-		assert_int_equal(graph_is_flat(&series), i == 0);
-	}
+	assert_true(graph_is_calm(values, 1));
+	assert_false(graph_is_calm(values, 5));
 	surface_init(&surface, WIDTH, 2, false);
-	graph_draw(&surface, surface_rect(&surface), &series);
+	graph_draw_values(&surface, (struct rect){ 0, 0, 5, 2 }, values, 5);
 	for (int y = 0; y < 2; y++) {
 		for (int x = 0; x < 5; x++)
 			assert_int_equal(surface.cells[y * WIDTH + x].code, expected[y][x]);

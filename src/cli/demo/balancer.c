@@ -4,9 +4,11 @@
 #include "cli/demo/balancer.h"
 
 #include <assert.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
@@ -18,6 +20,7 @@
 #define RETRIES           3 /* of a connection, before the request fails */
 #define LONG_S            600 /* what is longer passes in steps of … */
 #define STEP_S            30
+#define TIME_SAMPLES      512 /* in HAProxy's moving averages */
 
 /* The VIPs of demo_cib.xml. */
 #define PUBLIC   "203.0.113.10"
@@ -197,6 +200,18 @@ static void count_session(const struct balancer *balancer, struct balancer_count
 	counts->last_session_s = balancer->uptime_s;
 }
 
+static int64_t balancer_response_us(const struct balancer *balancer,
+				    const struct balancer_proxy *proxy)
+{
+	return (int64_t)proxy->spec->response_ms * (balancer->load + proxy->level) / 2;
+}
+
+static void balancer_time_response(struct balancer_counts *counts, int64_t response_us)
+{
+	const int64_t samples = MIN(counts->connect, TIME_SAMPLES);
+	counts->response_us += (response_us - counts->response_us) / MAX(samples, 1);
+}
+
 /* Whether no server of the database works. */
 static bool balancer_lacks_database(const struct balancer *balancer)
 {
@@ -278,6 +293,8 @@ static void run_session(struct balancer *balancer, struct balancer_proxy *proxy)
 	count_session(balancer, &server->counts, in, out);
 	server->counts.connect += balancer->stands_for;
 	proxy->back.connect += balancer->stands_for;
+	balancer_time_response(&server->counts, balancer_response_us(balancer, proxy));
+	balancer_time_response(&proxy->back, balancer_response_us(balancer, proxy));
 	if (spec->http)
 		server->counts.responses[class] += balancer->stands_for;
 	if (class == 4)
@@ -457,6 +474,7 @@ static void add_past(struct balancer *balancer, struct balancer_proxy *proxy,
 		counts->responses[4] += failed;
 	}
 	counts->aborts += total / 5000;
+	counts->response_us = balancer_response_us(balancer, proxy);
 	counts->smax += total * spec->duration_ms / balancer->uptime_s / 600 + 4;
 	counts->last_session_s = balancer->uptime_s;
 }
@@ -513,6 +531,42 @@ struct balancer *balancer_new(uint64_t seed, size_t node, const char *const name
 		begin_proxy(balancer, &balancer->proxies[i], &specs[i]);
 	balancer_run(balancer, 4);
 	return balancer;
+}
+
+/* Each service has a wave of its own, which ends at the usual load. In percent. */
+static int balancer_past_share(size_t service, int steps_ago)
+{
+	const double swing = (service % 2 == 0 ? 1 : -1) * (double)(60 - service * 20 % 50);
+	return (int)(100 + swing * sin(steps_ago / (double)(6 + service * 5 % 13)));
+}
+
+void balancer_run_past(uint64_t seed, int64_t now_ms, balancer_take_fn *take, void *user)
+{
+	static const char *const none[BALANCER_NODES];
+	const int64_t step_ms = TREND_SPAN_MS / TREND_BUCKETS;
+	struct balancer *balancer = balancer_new(seed, 0, none, none);
+	for (int step = 0; step < TREND_BUCKETS; step++) {
+		struct balancer_counts before[ARRAY_SIZE(specs)];
+		for (size_t i = 0; i < ARRAY_SIZE(specs); i++) {
+			before[i] = balancer->proxies[i].back;
+			balancer->proxies[i].share = balancer_past_share(i, TREND_BUCKETS - step);
+		}
+		balancer_run(balancer, step_ms / 1000);
+		for (size_t i = 0; i < ARRAY_SIZE(specs); i++) {
+			const struct balancer_counts *now = &balancer->proxies[i].back;
+			const float requests = (float)(now->stot - before[i].stot);
+			const float timed = specs[i].http ? requests : 0;
+			take(user, specs[i].service.name,
+			     now_ms - (TREND_BUCKETS - 1 - step) * step_ms,
+			     (struct trend_counts){
+				     .seen_ms = (float)step_ms,
+				     .requests = requests,
+				     .failed = (float)(now->responses[4] - before[i].responses[4]),
+				     .timed = timed,
+				     .response_ms = timed * (float)now->response_us / 1000 });
+		}
+	}
+	balancer_free(balancer);
 }
 
 void balancer_free(struct balancer *balancer)

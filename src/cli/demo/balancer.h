@@ -13,6 +13,7 @@
 
 #include "base/error.h"
 #include "cli/demo/random.h"
+#include "model/trend.h"
 
 #define BALANCER_NODES 3
 #define BALANCER_BINDS 2
@@ -78,6 +79,7 @@ struct balancer_counts {
 	int64_t stot, bin, bout, econ, wretr, connect;
 	int64_t responses[5]; /* 2xx to 5xx at 1 to 4; 1xx at 0 */
 	int64_t aborts;
+	int64_t response_us; /* the moving average; 0: there was no response yet */
 	int64_t last_error_s; /* uptime at the last 5xx of a server, or 0 */
 	int64_t last_session_s; /* uptime at the last session, or -1 */
 };
@@ -187,6 +189,12 @@ bool balancer_tell(struct balancer *balancer, const char *line, struct error *er
 
 /* Simulates that many seconds; more than ten minutes only roughly, so that days are quick. */
 void balancer_run(struct balancer *balancer, int64_t seconds);
+
+/* Simulates the span of a trend before `now_ms` on a balancer of its own, and passes each backend's
+ * counts to `take`, the oldest first. */
+typedef void balancer_take_fn(void *user, const char *backend, int64_t end_ms,
+			      struct trend_counts counts);
+void balancer_run_past(uint64_t seed, int64_t now_ms, balancer_take_fn *take, void *user);
 
 /* Sets the mean load: 1000 at first, and less at night. */
 void balancer_set_usual(struct balancer *balancer, int load);

@@ -233,8 +233,7 @@ static void put_counts(struct row *row, const struct balancer *balancer,
 	    counts->last_session_s < 0 ? -1 : balancer->uptime_s - counts->last_session_s);
 	if (counts->last_session_s < 0 || !proxy->spec->servers)
 		return;
-	int64_t response =
-		(int64_t)proxy->spec->response_ms * (balancer->load + proxy->level) / 2000;
+	const int64_t response = counts->response_us / 1000;
 	put(row, COLUMN_RTIME, response);
 	put(row, COLUMN_TTIME, proxy->spec->http ? response + 1 : proxy->spec->duration_ms);
 	put(row, COLUMN_CTIME_MAX, 3);

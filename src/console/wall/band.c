@@ -17,6 +17,7 @@
 #include "diagnosis/wording/counted.h"
 #include "model/day.h"
 #include "report/problems/problem_card.h"
+#include "report/tables/track_record.h"
 #include "report/tables/verdict.h"
 #include "ui/page.h"
 #include "ui/spacing.h"
@@ -235,6 +236,12 @@ int band_draw(const struct picture *picture, bool flash, struct surface *surface
 		/* "LOCAL CRITICAL" would be read as a fault of this host alone. */
 		band.name = strcmp(wc->name, "local") == 0 ? wc->label : wc->name;
 		band.text = arena_printf(arena, "%s  %s", text_or(wc->label, wc->name), band.text);
+	}
+	if (band.state.lost == NULL) {
+		const int room = surface->width - 2 * SPACE_MARGIN - text_width("● OK  ");
+		band.text = arena_printf(
+			arena, "%s%s", band.text,
+			track_record_text(wc, now_ms, room - text_width(band.text), arena));
 	}
 	if (band.state.lead.cause != NULL && (!band.state.is_blind || band.state.lead.is_acked))
 		band.text =

@@ -35,9 +35,8 @@ static void front_draw_grid(const struct picture *picture, struct surface *surfa
 	if (rect.height <= 0 || matrix_layout_height(front_matrix(picture)) == 0)
 		return;
 	const struct matrix_layout layout = matrix_layout_make(picture->matrix, rect, &window);
-	matrix_draw(picture->matrix, &layout, MATRIX_NONE, true, surface);
-	matrix_draw_corner(picture->matrix, &layout, picture_cluster(picture),
-			   picture->world->now_ms, surface);
+	matrix_draw(picture->matrix, &layout, picture_cluster(picture), picture->world->now_ms,
+		    MATRIX_NONE, true, surface);
 }
 
 /* Before the first responses, and if there is nothing to read. */

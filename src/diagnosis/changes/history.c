@@ -19,6 +19,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "diagnosis/changes/process.h"
+#include "diagnosis/changes/runs.h"
 #include "model/cluster.h"
 #include "model/live_incident.h"
 #include "model/visibility.h"
@@ -122,6 +123,7 @@ struct history *history_copy_rows(const struct history *history)
 		const struct history_node *node = history->nodes.members.items[i];
 		nodes_history_add(&copy->nodes, node->name)->changed_ms = node->changed_ms;
 	}
+	runs_copy(&copy->runs, &history->runs);
 	return copy;
 }
 
@@ -765,6 +767,7 @@ void history_free(struct history *history)
 	snapshot_unref(history->indexed);
 	keyed_done(&history->instances);
 	nodes_done(&history->nodes);
+	runs_done(&history->runs);
 	old_values_done(&history->old_values);
 	history_problems_done(history);
 	VEC_FOREACH (struct history_reason, reason, &history->reasons)
@@ -790,10 +793,18 @@ static void history_observe_operations(struct observation *o)
 	nodes_observe_operations(&o->history->nodes, o->cluster, &o->slices, &o->moment);
 }
 
+static void history_observe_runs(struct observation *o)
+{
+	if (o->cluster->service_count == 0)
+		runs_observe(&o->history->runs, o->cluster, &o->slices, o->history->turn,
+			     o->moment.now_ms);
+}
+
 /* In this order: each step uses the results of those before. */
 static void (*const steps[])(struct observation *o) = {
-	history_observe_nodes, history_observe_operations, history_rows_find,    history_rows_read,
-	history_add_meters,    history_judge_sinks,        history_judge_meters, history_rows_sweep,
+	history_observe_nodes, history_observe_operations, history_rows_find,
+	history_rows_read,     history_add_meters,         history_judge_sinks,
+	history_judge_meters,  history_rows_sweep,         history_observe_runs,
 };
 
 static void history_run_step(void *work, size_t step)
@@ -851,6 +862,7 @@ void history_clock_set(struct history *history, int64_t by_ms)
 	history_shift(&history->observed_ms, by_ms);
 	history_shift(&history->judged_ms, by_ms);
 	nodes_set_clock(&history->nodes, by_ms);
+	runs_shift(&history->runs, by_ms);
 	for (size_t i = 0; i < history->rows.count; i++)
 		history_shift_row(history->rows.items[i], by_ms);
 	for (size_t i = 0; i < history->meters.count; i++)

@@ -165,6 +165,7 @@ struct history {
 	struct request_meter_tap meter_tap;
 	struct diversion_sink sink;
 	struct history_nodes nodes;
+	struct keyed runs; /* struct run_log (runs.h), of a cluster without HAProxy */
 	struct old_values old_values;
 	struct temp_changes temp_changes; /* borrowed from whoever has read them */
 	struct vec reasons; /* struct history_reason: those that were read last */

@@ -13,6 +13,8 @@
 
 #define MATRIX_NONE UINT32_MAX
 
+struct trend;
+
 /* In the order in which healthy rows are listed. */
 enum matrix_kind { MATRIX_SERVICE, MATRIX_RESOURCE, MATRIX_VIP, MATRIX_FENCING, MATRIX_KIND_COUNT };
 
@@ -40,6 +42,8 @@ struct matrix_row {
 	const char *alias; /* its backend, its address or its broken member; or NULL */
 	const char *service; /* that it shows under another name, or NULL */
 	const char *state; /* what its cells do not show: "DOWN", "Stopped"; or NULL */
+	const char *backend; /* that its clients use, or NULL */
+	struct trend *trend; /* as it was last drawn, or NULL */
 	int64_t rate; /* sessions per second in all HAProxy instances; -1: unknown */
 	struct matrix_ref ref;
 	uint32_t first_cell;
@@ -65,6 +69,14 @@ struct matrix_column {
 	bool is_stale;
 };
 
+/* What the rows show of the last half hour. */
+enum matrix_past {
+	MATRIX_PAST_NONE, /* nothing is kept */
+	MATRIX_PAST_RUNS, /* where the resources ran */
+	MATRIX_PAST_SESSIONS, /* the backends' requests and errors */
+	MATRIX_PAST_RESPONSES, /* also their latency, which only HTTP has */
+};
+
 struct matrix_tally {
 	uint32_t rows[MATRIX_KIND_COUNT];
 	uint32_t marks[MARK_COUNT];
@@ -76,6 +88,7 @@ struct matrix_origin {
 	const void *snapshot;
 	const void *cluster;
 	const void *problems;
+	const void *day;
 	uint64_t seq;
 	int64_t judged_ms; /* later problems can get the address of earlier ones */
 	bool is_pacemaker_late;
@@ -103,6 +116,7 @@ struct matrix {
 	size_t urgent_rows;
 	size_t urgent_end; /* no urgent row is listed from here on */
 	struct matrix_tally tally;
+	enum matrix_past past;
 	int word_width; /* of the widest state or role in a cell */
 	int aside_width; /* the same for the other words */
 };

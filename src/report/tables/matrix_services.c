@@ -209,6 +209,9 @@ static void matrix_services_add_backend(struct matrix_builder *b, const struct m
 	const struct cluster_service *used =
 		service == PATH_NONE ? s : service_status_backend(b->path, service);
 	struct matrix_row *row = b->row;
+	row->backend = arena_strdup(b->matrix->arena, (used == NULL ? s : used)->backend);
+	b->matrix->past =
+		MAX(b->matrix->past, s->is_http ? MATRIX_PAST_RESPONSES : MATRIX_PAST_SESSIONS);
 	/* A backend's menu leads to its servers and its resource. */
 	if (row->mark < MARK_UNKNOWN)
 		row->ref = (struct matrix_ref){ SUBJECT_SERVICE,

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/text.h"
+#include "diagnosis/changes/history.h"
 #include "model/network/network.h"
 #include "model/problem.h"
 #include "report/tables/matrix_builder.h"
@@ -100,6 +101,15 @@ static void matrix_rank(struct matrix_builder *b)
 	m->columns_ranked = matrix_sort(NULL, keys, m->column_count, m->arena);
 }
 
+/* The rows have set `past` by their backends. */
+static enum matrix_past matrix_choose_past(const struct matrix *m, const struct world_cluster *wc)
+{
+	if (wc->history == NULL || !wc->history->is_continuous)
+		return MATRIX_PAST_NONE;
+	const bool has_runs = wc->cluster->service_count == 0 && wc->history->runs.count > 0;
+	return has_runs ? MATRIX_PAST_RUNS : m->past;
+}
+
 static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 {
 	const struct cluster *c = wc->cluster;
@@ -120,6 +130,7 @@ static void matrix_build(struct matrix *m, const struct world_cluster *wc)
 	matrix_services_add(&b);
 	matrix_columns_conclude(&b);
 	matrix_rank(&b);
+	m->past = matrix_choose_past(m, wc);
 	map_done(&b.vip_hops);
 	arena_free(b.scratch);
 }
@@ -132,6 +143,7 @@ static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, i
 		.snapshot = wc->cluster->snapshot,
 		.cluster = wc->cluster,
 		.problems = wc->problems,
+		.day = wc->day,
 		.seq = wc->cluster->snapshot->seq,
 		.judged_ms = live_incident_list(wc->problems)->updated_ms,
 		.is_pacemaker_late = layer_is_late(wc, LAYER_PACEMAKER, now_ms),
@@ -143,8 +155,8 @@ static struct matrix_origin matrix_find_origin(const struct world_cluster *wc, i
 static bool matrix_is_same_origin(const struct matrix_origin *a, const struct matrix_origin *b)
 {
 	return a->snapshot == b->snapshot && a->cluster == b->cluster &&
-	       a->problems == b->problems && a->seq == b->seq && a->judged_ms == b->judged_ms &&
-	       a->is_pacemaker_late == b->is_pacemaker_late &&
+	       a->problems == b->problems && a->day == b->day && a->seq == b->seq &&
+	       a->judged_ms == b->judged_ms && a->is_pacemaker_late == b->is_pacemaker_late &&
 	       a->is_corosync_late == b->is_corosync_late &&
 	       a->is_haproxy_late == b->is_haproxy_late;
 }
