@@ -294,29 +294,31 @@ static const char *action_note_object(const struct action_note *note, struct are
 
 const char *action_note_deed(const struct action_note *note, struct arena *arena)
 {
-	const bool is_open = note->outcome == NOTE_OPEN;
-	const struct action_verb_forms forms = action_verb_forms(note->verb);
 	if (note->verb == ACTION_OTHER)
-		return arena_printf(arena, "%s %s \"%s\"", note->user,
-				    is_open ? "is running" : "ran", note->command);
-	return arena_printf(arena, "%s %s%s %s", note->user, is_open ? "is " : "",
-			    is_open ? forms.progressive : forms.past,
+		return arena_printf(arena, "%s is running \"%s\"", note->user, note->command);
+	return arena_printf(arena, "%s is %s %s", note->user,
+			    action_verb_forms(note->verb).progressive,
 			    action_note_object(note, arena));
+}
+
+const char *action_note_past(const struct action_note *note, struct arena *arena)
+{
+	const struct action_verb_forms forms = action_verb_forms(note->verb);
+	const char *object = action_note_object(note, arena);
+	if (note->verb == ACTION_OTHER)
+		return arena_printf(arena, "%s ran \"%s\"", note->user, note->command);
+	if (note->outcome == NOTE_DONE)
+		return arena_printf(arena, "%s %s %s", note->user, forms.past, object);
+	return arena_printf(arena, "%s %s to %s %s", note->user,
+			    note->outcome == NOTE_OPEN ? "began" : "tried", forms.imperative,
+			    object);
 }
 
 const char *action_note_summary(const struct action_note *note, struct arena *arena)
 {
-	const bool is_open = note->outcome == NOTE_OPEN;
-	const char *reason = action_note_reason(note, arena);
-	if (note->outcome == NOTE_DONE)
-		return arena_printf(arena, "%s%s", action_note_deed(note, arena), reason);
-	const char *deed = note->verb == ACTION_OTHER
-				   ? arena_printf(arena, "ran \"%s\"", note->command)
-				   : arena_printf(arena, "%s to %s %s", is_open ? "began" : "tried",
-						  action_verb_forms(note->verb).imperative,
-						  action_note_object(note, arena));
-	return arena_printf(arena, "%s %s: %s%s", note->user, deed, outcomes[note->outcome].words,
-			    reason);
+	const char *outcome = note->outcome == NOTE_DONE ? NULL : outcomes[note->outcome].words;
+	return arena_printf(arena, "%s%s%s", action_note_past(note, arena),
+			    arena_prefixed(arena, ": ", outcome), action_note_reason(note, arena));
 }
 
 /* An undo has no arguments, so only its object says what it is about. */
@@ -330,14 +332,9 @@ const char *action_note_author(const struct action_note *note, struct arena *are
 
 const char *action_note_sentence(const struct action_note *note, struct arena *arena)
 {
-	const char *deed = note->verb == ACTION_UNDO
-				   ? arena_printf(arena, "ran the undo of %s", note->object)
-				   : arena_printf(arena, "ran \"%s\"", note->command);
-	const char *sentence =
-		arena_printf(arena, "%s %s with holter%s: %s", note->user, deed,
-			     action_note_reason(note, arena), outcomes[note->outcome].words);
+	const char *summary = action_note_summary(note, arena);
 	if (note->outcome == NOTE_OPEN)
-		return sentence;
-	return arena_printf(arena, "%s after %s", sentence,
+		return summary;
+	return arena_printf(arena, "%s; took %s", summary,
 			    CLOCK_DURATION(MAX(note->took_ms / 1000, 1) * 1000));
 }

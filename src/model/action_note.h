@@ -109,13 +109,16 @@ bool action_note_has(const char *list, const char *prefix, const char *name);
 /* `oper with holter: standby node3 ("new disk")` */
 const char *action_note_author(const struct action_note *note, struct arena *arena);
 
-/* `oper is moving web to node2`, or `oper moved web to node2` once it has an outcome. */
+/* While it runs: `oper is moving web to node2`. */
 const char *action_note_deed(const struct action_note *note, struct arena *arena);
+
+/* `oper moved web to node2`. Unless it is done, `began to move` or `tried to move`. */
+const char *action_note_past(const struct action_note *note, struct arena *arena);
 
 /* For a history: `oper put node3 in standby ("new disk")`, or `oper tried to move web: failed`. */
 const char *action_note_summary(const struct action_note *note, struct arena *arena);
 
-/* `oper ran "standby node3" with holter ("new disk"): done after 3s` */
+/* The same with its duration: `oper put node3 in standby ("new disk"); took 3s`. */
 const char *action_note_sentence(const struct action_note *note, struct arena *arena);
 
 /* "shop and wiki down for 8s", or NULL if it has no measured outage. */

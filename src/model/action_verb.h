@@ -9,12 +9,27 @@
 #define ACTION_VERBS(X) \
 	X(ACTION_OTHER, "", "", "") /* the summary has its own verb */ \
 	X(ACTION_BAN, "ban", "banning", "banned") \
+	X(ACTION_CLEAN_UP, "clean up", "cleaning up", "cleaned up") \
 	X(ACTION_CLEAR, "clear", "clearing", "cleared") \
+	X(ACTION_CONFIRM, "confirm", "confirming", "confirmed") \
+	X(ACTION_DELETE, "delete", "deleting", "deleted") \
+	X(ACTION_DISABLE, "disable", "disabling", "disabled") \
+	X(ACTION_DRAIN, "drain", "draining", "drained") \
+	X(ACTION_ENABLE, "enable", "enabling", "enabled") \
 	X(ACTION_EVACUATE, "evacuate", "evacuating", "evacuated") \
+	X(ACTION_FENCE, "fence", "fencing", "fenced") \
+	X(ACTION_FINISH, "finish", "finishing", "finished") \
+	X(ACTION_GRANT, "grant", "granting", "granted") \
 	X(ACTION_MOVE, "move", "moving", "moved") \
 	X(ACTION_PUT, "put", "putting", "put") \
+	X(ACTION_REFRESH, "refresh", "refreshing", "refreshed") \
+	X(ACTION_RELOAD, "reload", "reloading", "reloaded") \
+	X(ACTION_RESET, "reset", "resetting", "reset") \
 	X(ACTION_RESTART, "restart", "restarting", "restarted") \
 	X(ACTION_RESTORE, "restore", "restoring", "restored") \
+	X(ACTION_RESUME, "resume", "resuming", "resumed") \
+	X(ACTION_REVOKE, "revoke", "revoking", "revoked") \
+	X(ACTION_SET, "set", "setting", "set") \
 	X(ACTION_START, "start", "starting", "started") \
 	X(ACTION_STOP, "stop", "stopping", "stopped") \
 	X(ACTION_TAKE, "take", "taking", "took") \

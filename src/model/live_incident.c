@@ -228,8 +228,7 @@ void live_incident_detach(struct live_incident *incident, struct arena *arena)
 					sizeof(struct live_fencing));
 	for (size_t i = 0; i < incident->fencing_count; i++)
 		incident->fencings[i].node = arena_strdup(arena, incident->fencings[i].node);
-	incident->actor = arena_strdup(arena, incident->actor);
-	incident->command = arena_strdup(arena, incident->command);
+	incident->action = arena_strdup(arena, incident->action);
 	incident->uncounted = live_incident_copy_names(incident->uncounted, arena);
 	incident->stages = arena_copy(arena, incident->stages, incident->stage_count,
 				      sizeof(struct live_stage));

@@ -221,8 +221,7 @@ struct live_incident {
 	/* Its facts (incidents/incident_facts.h). */
 	struct live_fencing *fencings;
 	size_t fencing_count;
-	const char *actor; /* whose action was running when it began, or NULL */
-	const char *command; /* of that action: "move web node2" */
+	const char *action; /* during which it began: "oper began to move web to node2"; or NULL */
 	struct names uncounted; /* TCP services whose clients it may have failed unseen */
 
 	bool is_from_start; /* holter's first look found it */

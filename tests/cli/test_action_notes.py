@@ -140,20 +140,20 @@ class Notes(Screen):
     def test_a_recording_has_the_actions_of_its_time(self):
         def actions():
             events = json.loads(self.holter("events", f"{self.lab}/recording/local", "--format=json"))["events"]
-            return [event["text"].partition(" ")[2].partition(" after")[0] for event in events if event["kind"] == "action"]
+            return [event["text"].partition(" ")[2].partition("; took")[0] for event in events if event["kind"] == "action"]
 
         self.put_note("n2", 5000, "done/1000")
         recorder = self.start(holter_argv("record", *self.sources, f"--recordings={self.lab}/recording"))
         wait_for_diagnosis(f"{self.lab}/recording")
         self.assertEqual(self.do("standby", "n1", "--yes").returncode, 0)
         os.remove(f"{self.lab}/state/holter/audit.log")
-        wait_until(lambda: actions() == ['ran "standby n1" with holter: done'], actions, process=recorder)
+        wait_until(lambda: actions() == ["put n1 in standby"], actions, process=recorder)
 
     def test_a_console_lists_another_operators_action(self):
         terminal = self.open()
         self.assertEqual(self.do("server-drain", "app/n1", "--yes=app/n1", "--reason=new disk").returncode, 0)
-        self.press(terminal, b"7", b'ran "server-drain app/n1" ("new disk")')
-        self.press(terminal, b"/with holter\r", b'with holter ("new disk"): done after')
+        self.press(terminal, b"7", b'drained app/n1 (HAProxy lb) ("new disk")')
+        self.press(terminal, b"/took\r", b'("new disk"); took')
 
     def start_job(self, *words):
         job = subprocess.Popen(holter_argv("job", *self.sources, f"--config={self.lab}/conf", *words, "--yes"), env=self.environment, text=True,

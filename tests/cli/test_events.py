@@ -240,15 +240,15 @@ class Events(Told):
             return (line(second, "based", f"+  {pair}:  @value=on")
                     + line(second, "based", f"Completed cib_modify operation for section nodes: OK (rc=0, origin=mars/{tool}/4, version=0.{second}.0)"))
 
-        begun = "Setting holter-action-ada[mars]: (unset) -> 1/7/ada/standby,mars/standby@mars/mars/new,disk/crm_attribute/"
+        begun = "Setting holter-action-ada[mars]: (unset) -> 1/7/ada/standby,mars/standby@mars/mars/new,disk/crm_attribute/put/mars,in,standby/"
         self.put("mars/pacemaker.log",
                  line(1, "attrd", begun) + change(2, "mars", "crm_attribute") + line(3, "controld", "Result of stop operation for shop on mars: ok")
                  + change(4, "venus", "crm_attribute") + change(5, "mars", "cibadmin")
                  + line(6, "attrd", "Setting holter-result-ada[mars]: (unset) -> 1/7/done/5000/") + change(30, "mars", "crm_attribute"))
-        self.put("mars/journal.txt", line(1, "attrd", begun[:-20]))
+        self.put("mars/journal.txt", line(1, "attrd", begun[:begun.index("disk")]))
         action, own, stop, *others = self.events()
         self.assertEqual((action["kind"], action["node"], action["changed"]), ("action", "mars", "standby@mars"))
-        self.assertEqual(action["text"], 'ada ran "standby mars" with holter ("new disk"): done after 5s')
+        self.assertEqual(action["text"], 'ada put mars in standby ("new disk"); took 5s')
         self.assertEqual((own["cause"], stop["story"]), (action["id"], action["id"]))
         self.assertIn("(ada with holter)", own["text"])
         self.assertEqual([(e["kind"], e["cause"], "ada" in e["text"]) for e in others], [("configuration", None, False)] * 3)

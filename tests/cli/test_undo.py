@@ -55,7 +55,7 @@ class Undo(Screen):
         self.balancer.answer = "No such server."
         terminal = self.open()
         for _ in range(2):
-            self.preview(terminal, b"u", b'undo "server-drain')
+            self.preview(terminal, b"u", b'undo "drain')
             self.press(terminal, b"\t\r", b"failed: ", b"No such server.")
             self.press(terminal, b"\r", b"ctions")
         self.press(terminal, b"u", b'undo "put n1 in standby"')

@@ -48,7 +48,7 @@ def a_server_is_used_again_where_it_was_not(lab):
     lab.haproxy("node2", "set server api/node3 state maint")
     try:
         shown = Operator(lab).do("server-ready", "api/node3", "--yes")
-        assert "server-ready api/node3 (HAProxy node2)" in shown and "will not receive" not in shown and "times" not in shown, shown
+        assert "put api/node3 back in service (HAProxy node2)" in shown and "will not receive" not in shown and "times" not in shown, shown
         until("the server to be in use", 30, lambda: status_of(lab, "node2", "api", "node3").startswith("UP"))
         # The users' HAProxy is not read: a warning names it, and no other one.
         unread = lab.running("web-ip")[0][0]
@@ -252,8 +252,8 @@ def operators_see_each_others_actions(lab):
         events = json.loads(lab.out("node3", "env", state, lab.holter, "events", "--format=json"))["events"]
         shown = "\n".join(event["text"] for event in events)
         moved, paused, banned = [event for event in events if event["kind"] == "action"][-3:]
-        assert re.fullmatch(f'ada ran "move slow {there}" with holter: done after \\d+s', moved["text"]), shown
-        assert re.fullmatch(r'bob ran "standby node3" with holter \("new disk/2"\): done after \d+s', paused["text"]), shown
+        assert re.fullmatch(rf"ada moved slow to {there}; took \d+s", moved["text"]), shown
+        assert re.fullmatch(r'bob put node3 in standby \("new disk/2"\); took \d+s', paused["text"]), shown
         assert 'test"): done' in banned["text"] and "\x1b" not in banned["text"], shown
         assert paused["changed"] == "standby@node3", shown
         assert any(event["story"] == moved["id"] and (event["kind"], event["resource"]) == ("stop", "slow") for event in events), shown
@@ -276,7 +276,7 @@ def an_action_owns_what_it_leaves_behind(lab):
         ban = rf'by +ada with holter: ban batch {idle}.*\("new disk"\)'
         console.see(ban, lost="leftover|in progress|if unintended")
         console.see(r"it expires at \d")
-        console.see(r"changed .*, probably as ada ran ban")
+        console.see(r"changed .*, probably when ada banned batch")
         status = lab.run("node3", "env", *bob, lab.holter, "status", LONG_TIMEOUT).stdout
         assert re.search(f"by ada with holter: ban batch {idle}", " ".join(status.split())) and status.count("batch is banned") == 1, status
         for pause, resume in (("unmanage",), ("manage",)), (("resource-maintenance", "on"), ("resource-maintenance", "off")):

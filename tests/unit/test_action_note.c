@@ -98,7 +98,7 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	struct action_note note = reread(&move, arena);
 	assert_string_equal(action_note_deed(&note, arena), "oper is moving web to n2");
 	note.outcome = NOTE_DONE;
-	assert_string_equal(action_note_deed(&note, arena), "oper moved web to n2");
+	assert_string_equal(action_note_past(&note, arena), "oper moved web to n2");
 	assert_string_equal(action_note_summary(&note, arena),
 			    "oper moved web to n2 (\"new disk\")");
 	note.reason = "";
@@ -112,7 +112,7 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	note.verb = ACTION_OTHER;
 	note.object = "move web to n2";
 	note = reread(&note, arena);
-	assert_string_equal(action_note_deed(&note, arena), "oper ran \"move web n2\"");
+	assert_string_equal(action_note_past(&note, arena), "oper ran \"move web n2\"");
 	arena_free(arena);
 }
 
@@ -160,9 +160,8 @@ static void an_undo_has_no_nested_quotes(void **state)
 	note.reason = "";
 	note.outcome = NOTE_DONE;
 	note = reread(&note, arena);
-	assert_string_equal(
-		action_note_sentence(&note, arena),
-		"oper ran the undo of \"put n1 in standby\" with holter: done after 1s");
+	assert_string_equal(action_note_sentence(&note, arena),
+			    "oper undid the request to put n1 in standby; took 1s");
 	assert_string_equal(action_note_summary(&note, arena),
 			    "oper undid the request to put n1 in standby");
 	arena_free(arena);

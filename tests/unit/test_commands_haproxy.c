@@ -51,9 +51,9 @@ static struct builder *two_balancers(void)
 static void servers(void **state)
 {
 	static const struct planned lines[] = {
-		{ "server-drain web/node1", "server-drain web/node1 (2 HAProxy instances)" },
-		{ "server-maint lb2\001web/node1", "server-maint web/node1 (HAProxy lb2)" },
-		{ "server-maint node1", "server-maint node1 (3 servers)" },
+		{ "server-drain web/node1", "drain web/node1 (2 HAProxy instances)" },
+		{ "server-maint lb2\001web/node1", "put web/node1 in maintenance (HAProxy lb2)" },
+		{ "server-maint node1", "put node1 in maintenance (3 servers)" },
 		{ "server-ready web/node2", NULL },
 		{ "server-ready server\001lb1\001db/node1", NULL },
 		{ "server-weight web/node1 0", NULL },
@@ -105,7 +105,7 @@ static void a_plan_is_as_old_as_its_oldest_source(void **state)
 	}
 	struct plan *plan = plan_words(&built, "server-drain web/node1", &err);
 	action_age_text(plan, BUILDER_NOW_MS + 60000, text, sizeof(text));
-	assert_string_equal(text, "Based on data up to 4m old (haproxy:lb2)");
+	assert_string_equal(text, "Based on data up to 4m old (HAProxy on lb2)");
 	plan_free(plan);
 	built_done(&built);
 }

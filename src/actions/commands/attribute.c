@@ -20,11 +20,11 @@ static const char *attribute_describe(struct plan *plan, const char *what, const
 				      const char *value)
 {
 	if (value == NULL) {
-		plan_summarize(plan, ACTION_OTHER, "delete %s", what);
+		plan_summarize(plan, ACTION_DELETE, "%s", what);
 		return arena_printf(plan->arena, "delete %s (was %s)", what,
 				    text_or(old, "not set"));
 	}
-	plan_summarize(plan, ACTION_OTHER, "set %s to %s", what, value);
+	plan_summarize(plan, ACTION_SET, "%s to %s", what, value);
 	return old == NULL ? plan->summary
 			   : arena_printf(plan->arena, "change %s from %s to %s", what, old, value);
 }

@@ -49,7 +49,7 @@ static bool plan_fencing(const struct command_input *input, struct plan *plan,
 {
 	static const char *const texts[] = { "disable fencing", "enable fencing" };
 	bool on = strcmp(input->values[0], "on") == 0;
-	plan_summarize(plan, ACTION_OTHER, "%s fencing", on ? "enable" : "disable");
+	plan_summarize(plan, on ? ACTION_ENABLE : ACTION_DISABLE, "fencing");
 	settings_set_property(input, plan, texts[on], texts[!on],
 			      cib_option_name(input->cluster, "fencing-enabled"),
 			      on ? "true" : "false");
@@ -156,10 +156,11 @@ static bool plan_ticket(const struct command_input *input, struct plan *plan,
 	const char *id = arena_strdup(plan->arena, input->values[1]);
 	if (is_activation(input))
 		return plan_activation(plan, id);
-	plan_summarize(plan, ACTION_OTHER, "%s ticket %s%s",
-		       strcmp(word, "standby") == 0 ? "put" : word, id,
-		       strcmp(word, "standby") == 0 ? " in standby" : "");
-	if (strcmp(word, "standby") == 0)
+	const bool is_standby = strcmp(word, "standby") == 0;
+	const enum action_verb verb = strcmp(word, "grant") == 0 ? ACTION_GRANT : ACTION_REVOKE;
+	plan_summarize(plan, is_standby ? ACTION_PUT : verb, "ticket %s%s", id,
+		       is_standby ? " in standby" : "");
+	if (is_standby)
 		set_ticket(plan, CHANGE_TICKET_STANDBY, id, true);
 	else
 		set_ticket(plan, CHANGE_TICKET, id, strcmp(word, "grant") == 0);

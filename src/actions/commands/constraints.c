@@ -294,8 +294,8 @@ static bool constraint_plan_delete(const struct command_input *input, struct pla
 	if (c == NULL)
 		return error_set(err, "constraint %s not found", input->values[0]);
 	struct step_change undo = { .kind = CHANGE_CONSTRAIN, .name = c->id };
-	plan_summarize(plan, ACTION_OTHER, "delete %s constraint %s",
-		       cib_constraint_kind_name(c->kind), c->id);
+	plan_summarize(plan, ACTION_DELETE, "%s constraint %s", cib_constraint_kind_name(c->kind),
+		       c->id);
 	struct step *step = constraint_clear(plan, c->kind, c->id);
 	if (strstr(c->xml, CIB_MASK) != NULL) {
 		step->undo_reason = "the constraint has a secret, which holter does not store";

@@ -356,7 +356,7 @@ static bool daemons_plan_haproxy_reload(const struct command_input *input, struc
 					UNUSED struct error *err)
 {
 	const struct network_host *host = daemons_known_host(input);
-	plan_summarize(plan, ACTION_OTHER, "reload HAProxy on %s", host->name);
+	plan_summarize(plan, ACTION_RELOAD, "HAProxy on %s", host->name);
 	const struct runner runner = runner_of_haproxy(input->cluster, host, plan->arena, NULL);
 	const struct cluster_resource *bundle = runner_find_bundle(
 		input->cluster, runner_find_resource(input->cluster, host->name, NULL));
@@ -503,7 +503,7 @@ static bool daemons_plan_resume(const struct command_input *input, struct plan *
 		return false;
 	const char *text = arena_printf(plan->arena, "resume %s", listener->name);
 	const char *pid = arena_printf(plan->arena, "%" PRId64, listener->pid);
-	plan_summarize(plan, ACTION_OTHER, "%s on %s", text, plan->target);
+	plan_summarize(plan, ACTION_RESUME, "%s on %s", listener->name, plan->target);
 	if (listener->pid == 0) {
 		DAEMONS_RUN(input, plan, text, "systemctl", "kill", "--signal=CONT", "--",
 			    listener->name);

@@ -101,6 +101,8 @@ static const struct cluster_proxy *row_at(const struct command_input *input, con
 /* What a command does to one row. */
 struct row_command {
 	enum hap_type type;
+	enum action_verb verb; /* of its summary; ACTION_OTHER: the command's name */
+	const char *result; /* follows the row's name there: "in maintenance"; or NULL */
 	const char *
 		already; /* "in state drain": what a row is that needs nothing, where `needs` gives no reason */
 	/* Whether there is anything to do; false where not, and `idle` may say why. NULL: always. */
@@ -138,17 +140,20 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 		proxy = next;
 	}
 	const char *name = row_name(proxy->row);
-	const char *verb = input->command->name;
+	const char *lead = how->verb == ACTION_OTHER
+				   ? arena_printf(plan->arena, "%s ", input->command->name)
+				   : "";
+	const char *result = arena_prefixed(plan->arena, " ", how->result);
 	const char *whole = strstr(input->values[0], "/*") == NULL ? name : proxy->row->proxy;
 	plan->target = arena_strdup(plan->arena, whole);
 	const bool is_server = how->type == HAP_SERVER;
 	const char *where = count < 2 ? arena_printf(plan->arena, "HAProxy %s", proxy->instance)
 				      : arena_printf(plan->arena, "%zu HAProxy instances", count);
 	if (is_one)
-		plan_summarize(plan, ACTION_OTHER, "%s %s%s%s (%s)", verb, proxy->row->proxy,
-			       is_server ? "/" : "", is_server ? name : "", where);
+		plan_summarize(plan, how->verb, "%s%s%s%s%s (%s)", lead, proxy->row->proxy,
+			       is_server ? "/" : "", is_server ? name : "", result, where);
 	else
-		plan_summarize(plan, ACTION_OTHER, "%s %s (%zu %ss)", verb, whole, count,
+		plan_summarize(plan, how->verb, "%s%s%s (%zu %ss)", lead, whole, result, count,
 			       is_server ? "server" : "frontend");
 }
 
@@ -573,18 +578,19 @@ static bool disable_row(UNUSED const struct command_input *input, struct plan *p
 		return plan_rows(input, plan, &name##_rows, err); \
 	}
 
-ROW_COMMAND(ready, .type = HAP_SERVER, .already = "ready", .needs = needs_ready, .plan = ready_row)
-ROW_COMMAND(drain, .type = HAP_SERVER, .already = "draining", .needs = needs_drain,
-	    .plan = drain_row, .note = note_cookie)
-ROW_COMMAND(maint, .type = HAP_SERVER, .already = "in maintenance", .needs = needs_maint,
-	    .plan = maint_row)
+ROW_COMMAND(ready, .type = HAP_SERVER, .verb = ACTION_PUT, .result = "back in service",
+	    .already = "ready", .needs = needs_ready, .plan = ready_row)
+ROW_COMMAND(drain, .type = HAP_SERVER, .verb = ACTION_DRAIN, .already = "draining",
+	    .needs = needs_drain, .plan = drain_row, .note = note_cookie)
+ROW_COMMAND(maint, .type = HAP_SERVER, .verb = ACTION_PUT, .result = "in maintenance",
+	    .already = "in maintenance", .needs = needs_maint, .plan = maint_row)
 ROW_COMMAND(weight, .type = HAP_SERVER, .plan = weight_row)
 ROW_COMMAND(shutdown, .type = HAP_SERVER, .plan = shutdown_row)
 ROW_COMMAND(health, .type = HAP_SERVER, .needs = needs_health, .plan = health_row)
-ROW_COMMAND(enable, .type = HAP_FRONTEND, .already = "open", .needs = needs_enable,
-	    .plan = enable_row)
-ROW_COMMAND(disable, .type = HAP_FRONTEND, .already = "disabled", .needs = needs_disable,
-	    .plan = disable_row)
+ROW_COMMAND(enable, .type = HAP_FRONTEND, .verb = ACTION_ENABLE, .already = "open",
+	    .needs = needs_enable, .plan = enable_row)
+ROW_COMMAND(disable, .type = HAP_FRONTEND, .verb = ACTION_DISABLE, .already = "disabled",
+	    .needs = needs_disable, .plan = disable_row)
 
 static const struct command commands[] = {
 	{

@@ -230,8 +230,7 @@ static bool plan_fence(const struct command_input *input, struct plan *plan,
 	const char *name = arena_strdup(plan->arena, node->name);
 	const char *text = input->off ? arena_printf(plan->arena, "fence %s (off)", name)
 				      : arena_printf(plan->arena, "fence %s (reboot)", name);
-	plan_summarize(plan, ACTION_OTHER, "fence %s%s", name,
-		       input->off ? " and leave it off" : "");
+	plan_summarize(plan, ACTION_FENCE, "%s%s", name, input->off ? " and leave it off" : "");
 	if (input->cluster->pacemaker->summary.stonith_enabled == TRI_FALSE)
 		plan_note_add(plan, "fencing is disabled in this cluster (%s)",
 			      cib_option_name(input->cluster, "fencing-enabled"));
@@ -338,7 +337,7 @@ static bool plan_confirm_fenced(const struct command_input *input, struct plan *
 			      "still a member",
 			      node->name);
 	const char *name = arena_strdup(plan->arena, node->name);
-	plan_summarize(plan, ACTION_OTHER, "confirm that %s is off", name);
+	plan_summarize(plan, ACTION_CONFIRM, "that %s is off", name);
 	ask_whether_alive(input->cluster, node, name, plan);
 	struct step *step = plan_tool(
 		plan,
@@ -369,7 +368,7 @@ static bool plan_fencing_cleanup(const struct command_input *input, struct plan 
 	const char *name = arena_strdup(plan->arena, input->values[0]);
 	const struct condition gone = { .kind = CONDITION_NO_FENCING_FAILURE, .name = name };
 	plan->risk = RISK_LOW;
-	plan_summarize(plan, ACTION_OTHER, "clean up the fencing history%s",
+	plan_summarize(plan, ACTION_CLEAN_UP, "the fencing history%s",
 		       arena_prefixed(plan->arena, " of ", name));
 	struct step *step =
 		plan_tool(plan, "delete the fencing history", "stonith_admin", "--cleanup",

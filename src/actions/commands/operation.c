@@ -403,16 +403,15 @@ static const char *operation_describe(struct plan *plan, const struct edit *edit
 				  ? NULL
 				  : cib_value(&edit->before->attributes, edit->name);
 	if (edit->name == NULL) {
-		plan_summarize(plan, ACTION_OTHER, "delete the %s operation of %s", edit->task, id);
+		plan_summarize(plan, ACTION_DELETE, "the %s operation of %s", edit->task, id);
 		return arena_printf(plan->arena, "delete operation %s", edit->id);
 	}
 	if (edit->value == NULL) {
-		plan_summarize(plan, ACTION_OTHER, "delete %s %s of %s", edit->task, edit->name,
-			       id);
+		plan_summarize(plan, ACTION_DELETE, "%s %s of %s", edit->task, edit->name, id);
 		return arena_printf(plan->arena, "delete %s of operation %s (was %s)", edit->name,
 				    edit->id, text_or(old, "not set"));
 	}
-	plan_summarize(plan, ACTION_OTHER, "set %s %s of %s to %s", edit->task, edit->name, id,
+	plan_summarize(plan, ACTION_SET, "%s %s of %s to %s", edit->task, edit->name, id,
 		       edit->value);
 	if (edit->before == NULL)
 		return arena_printf(plan->arena, "add operation %s with %s=%s", edit->id,

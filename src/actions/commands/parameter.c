@@ -262,7 +262,7 @@ static bool parameter_plan_set(const struct command_input *input, struct plan *p
 	if (!parameter_find(input, &p, err))
 		return false;
 	const char *id = p.owner->id;
-	plan_summarize(plan, ACTION_OTHER, "set %s of %s to %s", p.name, id, value);
+	plan_summarize(plan, ACTION_SET, "%s of %s to %s", p.name, id, value);
 	const char *text =
 		p.pair == NULL ? arena_printf(plan->arena, "set %s of %s to %s", p.name, id, value)
 			       : arena_printf(plan->arena, "change %s of %s from %s to %s", p.name,
@@ -278,7 +278,7 @@ static bool parameter_plan_delete(const struct command_input *input, struct plan
 	struct parameter p;
 	if (!parameter_find(input, &p, err) || p.pair == NULL)
 		return false;
-	plan_summarize(plan, ACTION_OTHER, "delete %s of %s", p.name, p.owner->id);
+	plan_summarize(plan, ACTION_DELETE, "%s of %s", p.name, p.owner->id);
 	parameter_change(input, plan, &p, NULL,
 			 arena_printf(plan->arena, "delete %s of %s (was %s)", p.name, p.owner->id,
 				      p.pair->value));

@@ -559,7 +559,7 @@ static void plan_rest(const struct command_input *input, struct plan *plan,
 	const struct cib_constraint *ban = find_made(input, target, BAN);
 	if (ban != NULL && ban != made) /* that of a sticky resource */
 		constraint_delete(plan, ban);
-	plan_summarize(plan, ACTION_OTHER, "finish moving %s", target->id);
+	plan_summarize(plan, ACTION_FINISH, "moving %s", target->id);
 	plan_expect(plan, &there);
 }
 

@@ -702,8 +702,7 @@ static bool plan_forget(const struct command_input *input, struct plan *plan,
 		index = lookup_outermost(input->cluster, index);
 		whole = input->cluster->resources[index].pcmk->id;
 	}
-	plan_summarize(plan, ACTION_OTHER, "%s %s%s",
-		       kind == STEP_CALL_CLEANUP ? "clean up" : "refresh",
+	plan_summarize(plan, kind == STEP_CALL_CLEANUP ? ACTION_CLEAN_UP : ACTION_REFRESH, "%s%s",
 		       text_or(id, "all resources"), arena_prefixed(plan->arena, " on ", node));
 	if (kind == STEP_CALL_CLEANUP)
 		note_probes(input->cluster, plan, whole, node);
@@ -734,7 +733,7 @@ static bool plan_node_cleanup(const struct command_input *input, struct plan *pl
 {
 	const char *node = arena_strdup(plan->arena, input->values[0]);
 	note_probes(input->cluster, plan, NULL, node);
-	plan_summarize(plan, ACTION_OTHER, "clean up all failures on %s", node);
+	plan_summarize(plan, ACTION_CLEAN_UP, "all failures on %s", node);
 	resource_clean_guests(input, plan, NULL, NULL, node);
 	forget(input, plan, STEP_CALL_CLEANUP, NULL, node);
 	return true;
@@ -806,7 +805,8 @@ static bool plan_fail_count(const struct command_input *input, struct plan *plan
 	if (plan->notes.count == 0)
 		plan_note_add(plan, "%s: fail count 0 on %s%s", id,
 			      text_or(input->values[2], "all nodes"), lag);
-	plan_summarize(plan, ACTION_OTHER, "%s the fail count of %s", reset ? "reset" : "show", id);
+	plan_summarize(plan, reset ? ACTION_RESET : ACTION_OTHER, "%sthe fail count of %s",
+		       reset ? "" : "show ", id);
 	return true;
 }
 

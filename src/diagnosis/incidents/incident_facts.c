@@ -116,11 +116,10 @@ void incident_facts_follow(struct incident_update *update)
 	const struct action_notes notes = action_note_list(cluster, update->scratch);
 	for (size_t i = 0; i < update->count; i++) {
 		struct live_incident *it = &update->drafts[i].it;
-		for (size_t k = notes.count; k-- > 0 && it->actor == NULL && !it->is_from_start;) {
+		for (size_t k = notes.count; k-- > 0 && it->action == NULL && !it->is_from_start;) {
 			if (it->phase == LIVE_OVER || !incident_facts_began_in(it, &notes.items[k]))
 				continue;
-			it->actor = notes.items[k].user;
-			it->command = notes.items[k].command;
+			it->action = action_note_past(&notes.items[k], update->scratch);
 		}
 	}
 }

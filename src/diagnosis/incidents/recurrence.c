@@ -64,7 +64,7 @@ void recurrence_close_earlier(struct incident_update *update, struct incident_dr
 	it->is_from_start = it->has_main_cause = false;
 	it->peak = it->severity;
 	it->cost_count = it->fencing_count = it->outage_count = it->relapses = 0;
-	it->actor = it->command = NULL;
+	it->action = NULL;
 	it->outage_ms = it->served_ms = -1;
 	it->unseen_ms = 0;
 }

@@ -485,7 +485,7 @@ const char *headline_summary(const struct live_incident *incident, struct arena 
 	const struct statement event =
 		incident_chain_add_fencings(&past, headline_event(&past, is_over, arena), arena);
 	return arena_printf(arena, "%s%s", headline_with_costs(incident, event, arena),
-			    incident_chain_action(incident, arena));
+			    arena_prefixed(arena, "; after ", incident->action));
 }
 
 const char *headline_so_far(const struct live_incident *incident, struct arena *arena)

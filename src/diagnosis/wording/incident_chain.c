@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Says who was fenced in an incident, and whose action it followed. */
+/* Says who was fenced in an incident. */
 
 #include "diagnosis/wording/incident_chain.h"
 
@@ -65,11 +65,4 @@ struct statement incident_chain_add_fencings(const struct live_incident *past,
 					      statement_list_names(&nodes, NAMED_MAX, arena),
 					      nodes.count == 1 ? "was" : "were", fenced);
 	return statement;
-}
-
-const char *incident_chain_action(const struct live_incident *incident, struct arena *arena)
-{
-	return incident->actor == NULL ? ""
-				       : arena_printf(arena, "; after %s ran \"%s\"",
-						      incident->actor, incident->command);
 }

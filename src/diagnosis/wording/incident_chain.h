@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The words for an incident's facts (incidents/incident_facts.h) in its summary. */
+/* The words for an incident's fencings (incidents/incident_facts.h) in its summary. */
 
 #pragma once
 
@@ -11,6 +11,3 @@
  * `past` is in hindsight. */
 struct statement incident_chain_add_fencings(const struct live_incident *past,
 					     struct statement statement, struct arena *arena);
-
-/* `; after oper ran "move web n2"`, or "". */
-const char *incident_chain_action(const struct live_incident *incident, struct arena *arena);

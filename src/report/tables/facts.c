@@ -869,9 +869,9 @@ static void add_change(struct facts *facts, const struct cluster *cluster)
 	if (note == NULL)
 		change_words(summary, now_ms, &facts->text);
 	else
-		bytes_printf(&facts->text, "%s, probably as %s ran %s",
+		bytes_printf(&facts->text, "%s, probably when %s",
 			     stamp_words(&summary->last_change, now_ms, when, sizeof(when)),
-			     note->user, note->command);
+			     action_note_past(note, arena));
 	arena_free(arena);
 	add(facts, LAYER_PACEMAKER, "changed", MARK_OK);
 }
