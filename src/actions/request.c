@@ -21,6 +21,7 @@
 #include "engine/simulation.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 #define FOREVER_MS ((int64_t)24 * 3600 * 1000)
@@ -111,7 +112,7 @@ bool action_request(const struct step *step, const struct source *source, struct
 		return error_set(err,
 				 "this needs a stats socket, and none was found for %s; run "
 				 "\"holter doctor\" for the fix",
-				 source->name);
+				 SOURCE_TITLE(source->name));
 	if (!tool && ask_is_socket(source)) {
 		const char *question = text_or(step->question, "");
 		const struct source admin = source_for_actions(source);
@@ -124,8 +125,8 @@ bool action_request(const struct step *step, const struct source *source, struct
 			out->gate = gate;
 		return true;
 	}
-	return error_set(err, "%s is read from %s, which does not support actions", source->name,
-			 source->spec);
+	return error_set(err, "%s is read from %s, which does not support actions",
+			 SOURCE_TITLE(source->name), source->spec);
 }
 
 const struct source *action_source(const struct step *step, const struct engine *engine)

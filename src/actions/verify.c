@@ -25,6 +25,7 @@
 #include "collectors/collector.h"
 #include "engine/engine.h"
 #include "model/bundle.h"
+#include "model/source_title.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 #include "parsers/simulate.h"
@@ -390,7 +391,7 @@ static bool verify_end_if_unseen(struct verification *verification, const struct
 	if (source == NULL || clock_mono_ms() - verification->seen_ms < UNSEEN_MS)
 		return false;
 	struct error why;
-	error_set(&why, "%s is unavailable: %s", source->name, source->status.reason);
+	error_set(&why, "%s is unavailable: %s", SOURCE_TITLE(source->name), source->status.reason);
 	o->done(o->user, VERIFY_UNSEEN, why.text);
 	return true;
 }

@@ -40,6 +40,7 @@
 #include "model/problem.h"
 #include "model/reason.h"
 #include "model/remedy.h"
+#include "model/source_title.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 
@@ -545,7 +546,7 @@ static bool fix_list_unread(const struct fixing *f)
 			continue;
 		has_unread = true;
 		if (gap.barrier == BARRIER_NONE || visibility_barrier(source) == BARRIER_NONE)
-			fix_say("Not checked: %s cannot be read: %s", source->name,
+			fix_say("Not checked: %s cannot be read: %s", SOURCE_TITLE(source->name),
 				source->status.reason);
 	}
 	if (gap.barrier != BARRIER_NONE) {

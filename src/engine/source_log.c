@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "engine/fleet.h"
 #include "model/snapshot.h"
+#include "model/source_title.h"
 
 static void source_log_check(struct source_log *log, const char *cluster, const char *source,
 			     const struct fetch_status *status)
@@ -21,7 +22,7 @@ static void source_log_check(struct source_log *log, const char *cluster, const 
 	const bool is_failing = status->state == FETCH_FAILED;
 	if (!is_failing && status->state != FETCH_OK)
 		return;
-	snprintf(key, sizeof(key), "%s: %s", cluster, source);
+	snprintf(key, sizeof(key), "%s: %s", cluster, SOURCE_TITLE(source));
 	const size_t before = map_get(&log->is_failing, key);
 	if (is_failing == (before == 1))
 		return;

@@ -13,6 +13,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/source_title.h"
 #include "report/doc.h"
 #include "report/grid.h"
 #include "report/json.h"
@@ -70,7 +71,7 @@ void handover_silence(struct handover *handover, const char *source, const char 
 	to_ms = MIN(to_ms, handover->to_ms);
 	if (from_ms < to_ms)
 		handover_note(handover, "%s%s from %s to %s%s%s",
-			      text_or(source, "nothing was recorded"),
+			      source == NULL ? "nothing was recorded" : SOURCE_TITLE(source),
 			      source == NULL ? "" : " did not respond",
 			      CLOCK_LOCAL(from_ms, CLOCK_STAMP), CLOCK_LOCAL(to_ms, CLOCK_STAMP),
 			      reason == NULL ? "" : ": ", text_or(reason, ""));

@@ -14,6 +14,7 @@
 #include "diagnosis/wording/observations.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/problem.h"
+#include "model/source_title.h"
 #include "report/problems/about.h"
 #include "report/tables/facts.h"
 #include "report/tables/list.h"
@@ -391,8 +392,8 @@ static void add_failures(struct page *page, const struct world_cluster *wc)
 		awaited += source->status.state == FETCH_NEVER;
 		if (source->status.state != FETCH_FAILED)
 			continue;
-		page_addf(page, ROLE_CRITICAL_TEXT, 0, "holter cannot read %s: %s", source->name,
-			  source->status.reason);
+		page_addf(page, ROLE_CRITICAL_TEXT, 0, "holter cannot read %s: %s",
+			  SOURCE_TITLE(source->name), source->status.reason);
 		failed++;
 	}
 	if (failed > 0)

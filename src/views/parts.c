@@ -9,6 +9,7 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
@@ -41,15 +42,16 @@ void parts_missing(const struct world_cluster *wc, enum section_kind kind, struc
 			page_addf(&page, ROLE_DIM, 0, "%s is not monitored: %s.", names[kind],
 				  source->status.reason);
 		else if (visibility_barrier(source) != BARRIER_NONE)
-			page_addf(&page, ROLE_DIM, 0, "%s is not monitored.", source->name);
+			page_addf(&page, ROLE_DIM, 0, "%s is not monitored.",
+				  SOURCE_TITLE(source->name));
 		else if (source->status.state == FETCH_FAILED)
 			page_addf(&page, ROLE_CRITICAL_TEXT, 0, "holter cannot read %s: %s",
-				  source->name, source->status.reason);
+				  SOURCE_TITLE(source->name), source->status.reason);
 		else if (kind == SECTION_PACEMAKER && source->section != NULL &&
 			 source->section->data.pacemaker->is_text)
 			page_add(&page, ROLE_DIM, 0, "The status text lists none.");
 		else
-			page_addf(&page, ROLE_DIM, 0, "Reading %s…", source->name);
+			page_addf(&page, ROLE_DIM, 0, "Reading %s…", SOURCE_TITLE(source->name));
 	}
 	if (asked == 0)
 		page_addf(&page, ROLE_DIM, 0, "%s is not monitored. See --%s in holter(1).",

@@ -113,7 +113,7 @@ class Check(Case):
         csv = os.path.join(SOURCE, "tests", "fixtures", "haproxy", "malformed.csv")
         result = run("check", f"--haproxy=lb=file:{csv}", "--only=rows-malformed")
         self.expect(result, 1, "WARNING")
-        self.assertIn("haproxy:lb has 2 malformed rows in its statistics: they are ignored (rows-malformed)", result.stdout)
+        self.assertIn("HAProxy on lb has 2 malformed rows in its statistics: they are ignored (rows-malformed)", result.stdout)
 
     def test_what_is_judged_by_what_was_before_needs_a_state(self):
         result = self.lab("healthy", "--only=server-flapping")
@@ -129,7 +129,7 @@ class Check(Case):
         old = os.path.join(SOURCE, "tests", "fixtures", "lab", "healthy", "crm_mon.xml")
         result = run("check", f"--pacemaker=file:{old}")
         self.expect(result, 1, "WARNING")
-        self.assertRegex(result.stdout, r"pacemaker has data that is .* old: .*\(source-stale\)")
+        self.assertRegex(result.stdout, r"Pacemaker has data that is .* old: .*\(source-stale\)")
         self.expect(run("check", f"--pacemaker=file:{old}", "--ignore=source-stale"), 0, "OK")
         result = run("snapshot", "--format=json", f"--pacemaker=file:{old}")
         self.assertEqual(result.returncode, 0, result.stderr)
@@ -153,7 +153,7 @@ class Check(Case):
                     result = run("check", f"--config={config}", only)
                     self.expect(result, int(known != "OK"), known)
                     if known != "OK":
-                        self.assertIn(f"{name} has data that is 1d", result.stdout)
+                        self.assertIn(f"{name.replace('pacemaker', 'Pacemaker')} has data that is 1d", result.stdout)
 
     def test_a_problem_has_one_severity_in_every_format(self):
         for second, severity in ("NOLB", "critical"), ("UP", "warning"):

@@ -123,7 +123,7 @@ class Unread(Do):
 
     def test_a_haproxy_that_is_not_there_is_told_and_the_target_named(self):
         preview = self.do("server-drain", "n1", "--preview")
-        self.assertIn("haproxy:other is unavailable, so this command may fail there\n", preview.stdout)
+        self.assertIn("HAProxy on other is unavailable, so this command may fail there\n", preview.stdout)
         self.refused("this command requires --yes=n1", "server-drain", "n1", "--yes")
         result = self.do("server-drain", "n1", "--yes=n1")
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)

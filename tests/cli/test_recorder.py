@@ -67,9 +67,9 @@ class Recorder(Case):
         self.addCleanup(deadline.cancel)
         self.assertIn("recording to ", child.stderr.readline())
         for _ in range(2):
-            self.assertRegex(child.stderr.readline(), "^holter: local: pacemaker cannot be read: .*status.xml")
+            self.assertRegex(child.stderr.readline(), "^holter: local: Pacemaker cannot be read: .*status.xml")
             self.change(1)
-            self.assertEqual(child.stderr.readline(), "holter: local: pacemaker can be read again\n")
+            self.assertEqual(child.stderr.readline(), "holter: local: Pacemaker can be read again\n")
             os.unlink(f"{self.folder.name}/status.xml")
 
     def test_records_until_it_is_ended(self):

@@ -367,7 +367,7 @@ class Report(Case):
         happened = text.split("\nEvents\n")[1].split("\n\n")[0].splitlines()
         self.assertEqual(len(happened), 13, text)
         self.assertRegex(happened[-1], r"^  \d+ more: holter events --since=2026-05-28T20:00:00Z$")
-        self.assertRegex(text, r"haproxy:lb did not respond from 2026-05-28 20:47:40 to .*: No route to host")
+        self.assertRegex(text, r"HAProxy on lb did not respond from 2026-05-28 20:47:40 to .*: No route to host")
         items = json.loads(run("handover", "--format=json", *options, env={"HOME": self.folder.name}).stdout)["items"]
         self.assertEqual(len([item for item in items if item["part"] == "event"]), 12 + int(happened[-1].split()[0]))
         self.assertEqual(set(items[0]), {"part", "time", "severity", "subject", "text", "by", "until"})
@@ -480,7 +480,7 @@ class Indexed(Service):
         for data, count in (whole[:-1] + b"x", 1), (whole, 2), (whole, 2):
             with open(path, "wb") as file:
                 file.write(data)
-            self.assertIn("cannot read pacemaker", run("events", self.recording).stdout)
+            self.assertIn("cannot read Pacemaker", run("events", self.recording).stdout)
             self.assertEqual(len(self.files()), count)
 
     def test_a_damaged_file_is_rebuilt(self):

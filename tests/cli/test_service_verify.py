@@ -121,7 +121,7 @@ class ServiceProof(Do):
         self.put("bin/crm_attribute", TOOL + '[ -n "$CIB_file" ] || touch "$LAB/denied"\n', 0o755)
         done = self.do("standby", "n1", "--yes", "--wait=1h")
         self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
-        self.assertIn("done, not verified: pacemaker is unavailable", done.stderr)
+        self.assertIn("done, not verified: Pacemaker is unavailable", done.stderr)
 
     def test_a_vip_that_moves_to_an_unmonitored_haproxy_is_not_verified(self):
         self.use_named_host()

@@ -69,11 +69,11 @@ class Partial(Verdicts):
     def test_a_status_without_nodes_is_unknown(self):
         start, end = STATUS.index("<nodes>"), STATUS.index("</nodes>") + len("</nodes>")
         line = self.judge("pacemaker", "none.xml", self.status(1, 1, STATUS[:start] + STATUS[end:]))
-        self.assertRegex(line, r"^CLUSTER UNKNOWN: pacemaker reports no nodes \(source-empty\)$")
+        self.assertRegex(line, r"^CLUSTER UNKNOWN: Pacemaker reports no nodes \(source-empty\)$")
 
     def test_frontends_alone_are_unknown_unless_a_socket_tells_of_all(self):
         line = self.judge("haproxy", "front.csv", "".join(CSV.splitlines(True)[:2]) + "\n")
-        self.assertRegex(line, r"^CLUSTER UNKNOWN: haproxy:lb reports no backend or server with a state \(source-empty\)$")
+        self.assertRegex(line, r"^CLUSTER UNKNOWN: HAProxy on lb reports no backend or server with a state \(source-empty\)$")
         line = self.judge("haproxy", "socket.txt", "Name: HAProxy\nPid: 1\n\n" + "".join(CSV.splitlines(True)[:2]) + "\n")
         self.assertEqual(line, "CLUSTER OK: 1 of 1 frontends open")
 
@@ -119,7 +119,7 @@ class Status(Verdicts):
                      whole[:whole.index("<status>")] + "</cib>", "<cib/>",
                      "<cib><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"):
             with self.subTest(text):
-                self.assertEqual(self.judge("pacemaker", "cib.xml", text), "CLUSTER UNKNOWN: pacemaker reports no nodes: the CIB has no node status: "
+                self.assertEqual(self.judge("pacemaker", "cib.xml", text), "CLUSTER UNKNOWN: Pacemaker reports no nodes: the CIB has no node status: "
                                                                            "only the configuration is available (source-empty)")
 
     def test_of_several_cibs_the_newest_counts_wherever_it_stands(self):

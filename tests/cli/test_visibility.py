@@ -137,7 +137,7 @@ class Unread(Case):
         for option in "--yes", "--preview":
             done = run("fix", "node-unclean:n4", option, "--pacemaker=exec:false", "--corosync=off", "--haproxy=off", env={"HOME": self.folder.name})
             self.assertEqual(done.returncode, 4, done)
-            self.assertIn("Not checked: pacemaker cannot be read", done.stdout)
+            self.assertIn("Not checked: Pacemaker cannot be read", done.stdout)
 
 
 class Hidden(Case):

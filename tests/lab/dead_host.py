@@ -15,7 +15,7 @@ from console import PATIENCE, Console, until
 TESTS = test = Tests()
 FIRST, MIDDLE, LAST = "node3,node1,node2", "node1,node3,node2", "node1,node2,node3"
 JUMP = "10.77.0.254"
-UNREAD = "could not read haproxy:node3"
+UNREAD = "could not read HAProxy on node3"
 VERIFIED = "(?i)done and verified"
 
 

@@ -129,7 +129,7 @@ def nothing_runs_in_a_twin_cluster(lab):
                 jump.run("do", "pacemaker-stop", "node2", "--yes=node2", OWN)
                 console.keys("1")
                 console.see(r"pacemaker prod2 unreadable", 60)
-                console.see(r"cannot read pacemaker .*prod2.*host node1")
+                console.see(r"cannot read Pacemaker .*prod2.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
             lab.wait("stable")
 

@@ -49,10 +49,10 @@ def an_evacuation_is_taken_back_in_every_haproxy(lab):
         lab.wait("stable")
         with lab.console("node1", LONG_TIMEOUT, *options, environment=[f"XDG_STATE_HOME={actor.state}"]) as console:
             console.see("^ holter  lab")
-            console.see("haproxy:lb3 unreadable")
+            console.see("HAProxy on lb3 unreadable")
             console.see("node3 is in standby")  # Pacemaker has answered: before that nothing is taken back
             take_back(console, "evacuate node3")
-            console.see("haproxy:lb3 is unavailable")  # as for restore
+            console.see("HAProxy on lb3 is unavailable")  # as for restore
             console.keys("+")
             console.see("wait for HAProxy lb3 to respond")
             console.keys("node3", "Enter")

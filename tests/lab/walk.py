@@ -456,7 +456,7 @@ def walk_corosync_is_killed(walk, lab, cause):
         walk.problem("warning", "pacemaker-not-running-here", "", after=())
         walk.console.see("CRITICAL.*corosync is not running on this host")
     walk.event("ok", r"holter can read corosync again", "corosync")
-    walk.event("ok", r"holter can read pacemaker again", "pacemaker")
+    walk.event("ok", r"holter can read Pacemaker again", "pacemaker")
     walk.ended("corosync-down", "")
     walk.ended("pacemaker-not-running-here", "")
     lab.wait("settled")

@@ -262,7 +262,7 @@ static void an_unreadable_source_is_a_problem_without_a_banner(void **state)
 	stage(f, scene_unread, 120, 40);
 	assert_true(shown_has(f, 2, "▲ WARNING  holter cannot read HAProxy on ctl1"));
 	assert_false(shown_has(f, 3, "cannot read"));
-	assert_int_equal(count_lines(f, 40, "cannot read haproxy:ctl1"), 0);
+	assert_int_equal(count_lines(f, 40, "cannot read HAProxy on ctl1"), 0);
 	assert_true(shown_has(f, LINE_ANY, "No route to host"));
 	assert_false(shown_has(f, LINE_ANY, "to log in"));
 }
@@ -333,9 +333,9 @@ static void lines_in_special_cases(void **state)
 	} cases[] = {
 		{ scene_empty, "overview", 80, 24, 2,
 		  "◐ READING  waiting for the first responses" },
-		{ scene_empty, "nodes", 80, 24, LINE_ANY, "Reading pacemaker…" },
+		{ scene_empty, "nodes", 80, 24, LINE_ANY, "Reading Pacemaker…" },
 		{ scene_empty, "haproxy", 80, 24, LINE_ANY,
-		  "holter cannot read haproxy:lb1: cannot open" },
+		  "holter cannot read HAProxy on lb1: cannot open" },
 		{ scene_nothing, "overview", 80, 24, LINE_ANY,
 		  "No Pacemaker, corosync or HAProxy found on this host." },
 		{ scene_nothing, "haproxy", 80, 24, LINE_ANY, "HAProxy is not monitored." },

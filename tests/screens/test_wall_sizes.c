@@ -150,7 +150,7 @@ static void texts_of_the_pages(void **state)
 		{ scene_wrong_password, 200, 50, 0,
 		  "No sudo on ctl1 and ctl2: sudo rejected the password; check it" },
 		{ scene_empty, 80, 24, 0, "PARTIAL  openstack  waiting for the first responses" },
-		{ scene_empty, 80, 24, 0, "holter cannot read haproxy:lb1" },
+		{ scene_empty, 80, 24, 0, "holter cannot read HAProxy on lb1" },
 		{ scene_nothing, 80, 24, 0, "local  no sources to monitor" },
 	};
 	static const struct key next = { .kind = KEY_ARROW_RIGHT };

@@ -197,9 +197,9 @@ static void no_node_leaves_on_what_was_not_seen(void **state)
 	assert_verdict(JOB_MAY_LEAVE("n2"), TRI_TRUE, "");
 	begin((struct site){ .failure = FAILURE_LATE });
 	assert_verdict(JOB_MAY_LEAVE("n2"), TRI_FALSE, "HAProxy n1 is not responding");
-	assert_verdict(JOB_MAY_LEAVE("n1"), TRI_UNKNOWN, "haproxy:n1 cannot be read");
+	assert_verdict(JOB_MAY_LEAVE("n1"), TRI_UNKNOWN, "HAProxy on n1 cannot be read");
 	begin((struct site){ .failure = FAILURE_DENIED });
-	assert_verdict(JOB_MAY_LEAVE("n2"), TRI_UNKNOWN, "haproxy:n1 cannot be read");
+	assert_verdict(JOB_MAY_LEAVE("n2"), TRI_UNKNOWN, "HAProxy on n1 cannot be read");
 }
 
 static void no_node_leaves_during_an_outage(void **state)

@@ -547,12 +547,8 @@ static void sources_that_fail_and_come_back(void **state)
 	struct event_list list = { 0 };
 	diff_documents(a, b, NULL, &list);
 	diff_documents(b, a, NULL, &list);
-	char expected[256];
-	snprintf(expected, sizeof(expected),
-		 "warning %s: holter cannot read %s: no route\nok %s: holter can read %s again\n",
-		 good->sources[0].name, good->sources[0].name, good->sources[0].name,
-		 good->sources[0].name);
-	expect(list, expected);
+	expect(list, "warning pacemaker: holter cannot read Pacemaker: no route\n"
+		     "ok pacemaker: holter can read Pacemaker again\n");
 	cluster_free(a);
 	cluster_free(b);
 	snapshot_unref(good);

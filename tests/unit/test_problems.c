@@ -181,7 +181,7 @@ static void stale_source_is_told_and_not_compared(void **state)
 	judged = (struct judged){ .cluster = join_cluster_build(snapshot, NULL, 0) };
 	judged.problems = problems_judge(judged.cluster, NULL, BUILDER_NOW_MS, NULL);
 	assert_string_equal(judged_find(&judged, "source-stale", "pacemaker")->text,
-			    "pacemaker has data that is 2h old: what is shown may be out of date");
+			    "Pacemaker has data that is 2h old: what is shown may be out of date");
 	snapshot_unref(snapshot);
 	judged_done(&judged);
 }

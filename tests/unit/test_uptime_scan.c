@@ -534,7 +534,7 @@ static void test_a_silent_haproxy(void **state)
 	assert_int_equal(web->known_ms, 19 * SECOND);
 	assert_int_equal(availability_unknown_ms(&availability, web), 81 * SECOND);
 	const struct availability_unknown *unknown = web->unknown.items;
-	assert_string_equal(unknown->cause, "haproxy:lb1 did not respond: No route to host");
+	assert_string_equal(unknown->cause, "HAProxy on lb1 did not respond: No route to host");
 	const struct uptime_report report = {
 		.cluster = "lab",
 		.from_ms = BEGIN_MS + SECOND,
@@ -542,12 +542,12 @@ static void test_a_silent_haproxy(void **state)
 		.availability = &availability,
 	};
 	assert_written(&report, "text", NULL, "1m 21s");
-	assert_written(&report, "text", NULL, "haproxy:lb1 did not respond: No route to host");
+	assert_written(&report, "text", NULL, "HAProxy on lb1 did not respond: No route to host");
 	assert_written(&report, "csv", NULL,
 		       "service,web,100.000,19.000,0.000,0,0.000,0,0,0,81.000\r\n");
 	assert_written(&report, "csv", "interruptions",
-		       "81.000,service,web,unknown,yes,haproxy:lb1 did not respond");
-	assert_written(&report, "html", NULL, "haproxy:lb1 did not respond");
+		       "81.000,service,web,unknown,yes,HAProxy on lb1 did not respond");
+	assert_written(&report, "html", NULL, "HAProxy on lb1 did not respond");
 	assert_written(&report, "json", NULL, "\"unknown_ms\": 81000");
 	assert_written(&report, "json", NULL, "\"not_answered\": [");
 	availability_done(&availability);

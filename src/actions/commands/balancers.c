@@ -16,6 +16,7 @@
 #include "base/slice.h"
 #include "model/network/passive.h"
 #include "model/placement/placement.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 /* The processes of one HAProxy start within this many seconds. */
@@ -50,7 +51,8 @@ static void balancers_warn_if_unread(const struct cluster *cluster,
 		return;
 	/* The error is left out: it varies from poll to poll, and a warning that changes must be confirmed again. */
 	if (returns == NULL || !balancers_restarts_with(cluster, source->instance, returns))
-		plan_warn(plan, "%s is unavailable, so this command may fail there", source->name);
+		plan_warn(plan, "%s is unavailable, so this command may fail there",
+			  SOURCE_TITLE(source->name));
 }
 
 void balancers_warn_unread(const struct cluster *cluster, const struct cluster_node *returns,

@@ -13,6 +13,7 @@
 #include "base/program.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 #define TAKEN_BACK "this was an undo; run the original action again instead"
@@ -230,14 +231,14 @@ void plan_date(struct plan *plan, const struct cluster *cluster)
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (visibility_is_lost(source))
-			bytes_join(&unread, ", ", "%s", source->name);
+			bytes_join(&unread, ", ", "%s", SOURCE_TITLE(source->name));
 		int64_t ms = source->section == NULL ? -1 : source->status.confirmed_ms;
 		if (ms < 0 || (plan->data_ms >= 0 && plan->data_ms <= ms))
 			continue;
 		plan->data_ms = ms;
 		of = source->name;
 	}
-	plan->data_of = arena_strdup(plan->arena, of);
+	plan->data_of = of == NULL ? NULL : arena_strdup(plan->arena, SOURCE_TITLE(of));
 	plan->unread = arena_strdup(plan->arena, unread.data);
 	bytes_done(&unread);
 }

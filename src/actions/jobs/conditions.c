@@ -33,6 +33,7 @@
 #include "model/placement/pending.h"
 #include "model/placement/placement.h"
 #include "model/remedy.h"
+#include "model/source_title.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 
@@ -221,7 +222,7 @@ static void conditions_judge_visibility(const struct cluster *c, size_t node,
 		doubt(out,
 		      "cannot determine whether other servers are up: %s cannot be read (see "
 		      "holter doctor)",
-		      unread->name);
+		      SOURCE_TITLE(unread->name));
 }
 
 /* A backend's service that is down, and not by intent; or NULL. */

@@ -27,6 +27,7 @@
 #include "model/bundle.h"
 #include "model/names.h"
 #include "model/placement/placement.h"
+#include "model/source_title.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 
@@ -109,7 +110,8 @@ static const char *dry_run_find_stale(const struct snapshot *snapshot, bool need
 			unread = "no HAProxy has current data";
 		} else if (visibility_was_ever_seen(source) &&
 			   (visibility_is_lost(source) || visibility_is_stale(source))) {
-			return arena_printf(arena, "the data from %s is stale", source->name);
+			return arena_printf(arena, "the data from %s is stale",
+					    SOURCE_TITLE(source->name));
 		}
 	}
 	return needs_haproxy ? unread : NULL;

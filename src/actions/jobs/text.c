@@ -21,6 +21,7 @@
 #include "base/text.h"
 #include "model/cluster.h"
 #include "model/snapshot.h"
+#include "model/source_title.h"
 #include "model/tri.h"
 #include "model/visibility.h"
 
@@ -189,8 +190,8 @@ void job_unread_lines(const struct cluster *cluster, struct arena *arena, struct
 	for (size_t i = 0; cluster != NULL && i < cluster->snapshot->source_count; i++) {
 		const struct snapshot_source *source = &cluster->snapshot->sources[i];
 		if (visibility_has_failed(source))
-			job_text_add(lines, arena, "Note: could not read %s: %s", source->name,
-				     source->status.reason);
+			job_text_add(lines, arena, "Note: could not read %s: %s",
+				     SOURCE_TITLE(source->name), source->status.reason);
 	}
 }
 

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/diff_common.h"
 #include "model/network/action_note_list.h"
+#include "model/source_title.h"
 #include "model/subject.h"
 #include "model/visibility.h"
 
@@ -34,15 +35,16 @@ static void diff_sources(struct diff *d)
 		struct statement said = { .name = "holter", .state = state };
 		if (visibility_has_failed(now)) {
 			said.verb = VERB_CANNOT;
-			snprintf(state, sizeof(state), "read %s", now->name);
+			snprintf(state, sizeof(state), "read %s", SOURCE_TITLE(now->name));
 			said.why = now->status.reason[0] == '\0' ? "reason unknown"
 								 : now->status.reason;
 		} else if (visibility_is_stale(now)) {
 			said.verb = VERB_HAS;
-			snprintf(state, sizeof(state), "no recent data from %s", now->name);
+			snprintf(state, sizeof(state), "no recent data from %s",
+				 SOURCE_TITLE(now->name));
 		} else if (visibility_is_current(now)) {
 			said.verb = VERB_CAN;
-			snprintf(state, sizeof(state), "read %s again", now->name);
+			snprintf(state, sizeof(state), "read %s again", SOURCE_TITLE(now->name));
 		} else {
 			continue;
 		}

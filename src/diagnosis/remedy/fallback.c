@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "diagnosis/remedy/finder.h"
 #include "diagnosis/remedy/inspection.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 static void fallback_manual_step(struct remedy_finder *f, const char *text)
@@ -34,12 +35,13 @@ static void fallback_for_source(struct remedy_finder *f)
 	const struct snapshot_source *source = fallback_find_source(f);
 	if (source != NULL && text_is_choice("file|cib", source->kind)) {
 		const char *what = visibility_is_stale(source) ? "newer" : "complete, readable";
-		fallback_manual_step(
-			f, remedy_text(f, "give holter a %s file for %s", what, source->name));
+		fallback_manual_step(f, remedy_text(f, "give holter a %s file for %s", what,
+						    SOURCE_TITLE(source->name)));
 		return;
 	}
 	if (source != NULL && visibility_is_stale(source))
-		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for %s to respond", source->name);
+		remedy_await(f, GOAL_PROBLEM_GONE, NULL, "wait for %s to respond",
+			     SOURCE_TITLE(source->name));
 	remedy_put(f, remedy_act(f->arena, DO_DOCTOR, NULL, 0));
 }
 

@@ -14,6 +14,7 @@
 #include "diagnosis/rules/vip.h"
 #include "model/network/network.h"
 #include "model/remedy.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 /* A route on which a hop has a fault. */
@@ -73,9 +74,9 @@ static void broken_hops_report_haproxy(struct rule_context *ctx, const struct br
 	p->statement.is_effect = true;
 	p->statement.why = rules_words(ctx, "it holds VIP ", path_hop(ctx->path, route->vip)->name);
 	p->about.node = node;
-	p->evidence =
-		rules_words(ctx, source->name, ": state=", fetch_state_name(source->status.state),
-			    source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
+	p->evidence = rules_words(
+		ctx, SOURCE_TITLE(source->name), ": state=", fetch_state_name(source->status.state),
+		source->status.reason[0] == '\0' ? "" : ", ", source->status.reason);
 	if (visibility_is_current(source))
 		p->evidence = rules_words(ctx, node, ": the haproxy process is suspended");
 	grade_by_hop(p, ctx->path, route->hop);
@@ -124,7 +125,7 @@ static void broken_hops_report_missing(struct rule_context *ctx, const struct br
 	p->statement.why = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks it");
 	p->statement.whys = rules_words(ctx, "VIP ", vip, " is there, and its HAProxy lacks them");
 	p->evidence =
-		rules_text(ctx, "haproxy:%s has backend %s, the HAProxy on %s does not",
+		rules_text(ctx, "HAProxy on %s has backend %s, but the one on %s does not",
 			   ctx->cluster->services[path_hop(ctx->path, route->service)->at].instance,
 			   name, node);
 	p->advice.first = broken_hops_move_step(ctx, route->vip);

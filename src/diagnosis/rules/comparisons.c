@@ -46,7 +46,7 @@ static struct problem *comparisons_add_server(struct rule_context *ctx, size_t r
 	p->statement = (struct statement){
 		.kind = "server", .name = p->subject, .verb = VERB_IS, .state = state
 	};
-	p->evidence = rules_text(ctx, "haproxy:%s: %s has %" PRId64 " open sessions",
+	p->evidence = rules_text(ctx, "HAProxy on %s: %s has %" PRId64 " open sessions",
 				 server->instance, subject, MAX(server->row->numbers[HAP_SCUR], 0));
 	p->advice.first = rules_note(ctx, "sends new requests to its peers",
 				     rules_do(ctx, DO_SERVER_DRAIN, p->subject));
@@ -102,7 +102,7 @@ static const char *comparisons_intermittent_failure_evidence(struct rule_context
 	const struct intermittent_failures *series = unstable_find(ctx->acks, ctx->cluster, row);
 	return rules_text(
 		ctx,
-		"haproxy:%s: %s/%s failed or stalled %zu times, and went down %zu times, in %s",
+		"HAProxy on %s: %s/%s failed or stalled %zu times, and went down %zu times, in %s",
 		server->instance, server->row->proxy, server->row->name, series->count,
 		series->downs.count, CLOCK_DURATION(series->series_ms));
 }
@@ -424,7 +424,7 @@ static void comparisons_add_unreachable(struct rule_context *ctx, const struct u
 		.then = rules_words(ctx, "it is reachable from ", others),
 	};
 	p->evidence =
-		rules_words(ctx, "haproxy:", server->instance, ": ", all->names[0],
+		rules_words(ctx, "HAProxy on ", server->instance, ": ", all->names[0],
 			    " addr=", server->row->texts[HAP_ADDR], " is DOWN; ", others, ": UP");
 	p->advice.first = comparisons_connect_step(ctx, row);
 	if (view->elsewhere > 0) {
@@ -559,7 +559,7 @@ static struct problem *comparisons_add_stopped(struct rule_context *ctx,
 					   .verb = VERB_IS_NO_LONGER,
 					   .state = "getting requests" };
 	p->evidence = rules_text(
-		ctx, "haproxy:%s: %s had %.1f sessions per second, and none for %s", s->instance,
+		ctx, "HAProxy on %s: %s had %.1f sessions per second, and none for %s", s->instance,
 		s->backend, silence->rate, CLOCK_DURATION(clock_span_ms(silence->idle_s)));
 	p->since_ms = ctx->now_ms - clock_span_ms(silence->idle_s);
 	grade_set_basis(p, BASIS_INFERRED); /* the load may just have ended */

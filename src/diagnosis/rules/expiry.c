@@ -22,7 +22,7 @@ static void expiry_add(struct rule_context *ctx, const char *instance,
 		.why = "clients refuse to connect",
 		.then = rules_words(ctx, "served by HAProxy ", instance),
 	};
-	p->evidence = rules_text(ctx, "haproxy:%s: show ssl cert %s", instance, p->subject);
+	p->evidence = rules_text(ctx, "HAProxy on %s: show ssl cert %s", instance, p->subject);
 	p->advice.then =
 		rules_manual_step(ctx, "renew it on all load balancers, then reload HAProxy");
 	p->haproxy = instance;

@@ -72,7 +72,7 @@ void rule_frontend_closed(struct rule_context *ctx)
 		else
 			p->advice.then = rules_manual_step(
 				ctx, "it was shut down; reload HAProxy to reopen it");
-		p->evidence = rules_text(ctx, "haproxy:%s: %s/FRONTEND status=\"%s\"",
+		p->evidence = rules_text(ctx, "HAProxy on %s: %s/FRONTEND status=\"%s\"",
 					 ctx->cluster->proxies[s->row].instance, row->proxy,
 					 text_or(row->status, "?"));
 	}

@@ -17,6 +17,7 @@
 #include "diagnosis/rules/list.h"
 #include "diagnosis/rules/proxy_views.h"
 #include "diagnosis/rules/service_path.h"
+#include "model/source_title.h"
 
 /* NULL: the source is no HAProxy, or does not report this. */
 static const struct hap_info *haproxy_process_info(const struct snapshot_source *source)
@@ -49,7 +50,8 @@ void rule_process_full(struct rule_context *ctx)
 					  info->connections, info->max_connections),
 		};
 		p->evidence = rules_text(ctx, "%s: CurrConns=%" PRId64 " Maxconn=%" PRId64,
-					 source->name, info->connections, info->max_connections);
+					 SOURCE_TITLE(source->name), info->connections,
+					 info->max_connections);
 		p->advice.first = rules_note(ctx, "shows which clients are holding the connections",
 					     proxy_views_clients_step(ctx, source->instance));
 		p->advice.then = rules_manual_step(
@@ -131,8 +133,8 @@ static void haproxy_process_check_limit(struct rule_context *ctx,
 		.why = rules_text(ctx, "it has reached its limit of %" PRId64 " %s (%s)", most,
 				  limit->of, limit->setting),
 	};
-	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64, source->name, now,
-				 limit->of, limit->setting, most);
+	p->evidence = rules_text(ctx, "%s: %" PRId64 " %s, %s is %" PRId64,
+				 SOURCE_TITLE(source->name), now, limit->of, limit->setting, most);
 	p->advice.first = proxy_views_clients_step(ctx, source->instance);
 	p->advice.then =
 		rules_manual_step(ctx, rules_words(ctx, "if the traffic is legitimate, raise ",
@@ -233,7 +235,7 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 					   .state = fault->state,
 					   .is_effect = fault->verb != VERB_COLON,
 					   .why = fault->why };
-	p->evidence = rules_words(ctx, "haproxy:", name, ": ", evidence);
+	p->evidence = rules_words(ctx, "HAProxy on ", name, ": ", evidence);
 	size_t words = 0;
 	while (fault->look[words] != NULL)
 		words++;

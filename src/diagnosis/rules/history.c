@@ -220,7 +220,7 @@ static void history_add_flapping(struct rule_context *ctx, size_t i, const char 
 		.reason = up ? NULL : proxy_views_check_text(ctx, proxy->row),
 		.then = up ? "now up" : NULL,
 	};
-	p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%s\", last went down %s %s",
+	p->evidence = rules_text(ctx, "HAProxy on %s: %s status=\"%s\", last went down %s %s",
 				 proxy->instance, subject, text_or(proxy->row->status, "?"),
 				 CLOCK_AGO(ctx->now_ms - flapping_last_ms(&row->downs)),
 				 clock_ago_word());
@@ -308,7 +308,7 @@ void rule_queue_growing(struct rule_context *ctx)
 			.why = rules_text(ctx, "%" PRId64 " requests queued", row->queue),
 		};
 		p->evidence = rules_text(
-			ctx, "haproxy:%s: the queue of %s/%s grew in each of the last %u polls",
+			ctx, "HAProxy on %s: the queue of %s/%s grew in each of the last %u polls",
 			proxy->instance, proxy->row->proxy, proxy->row->name, row->queue_rising);
 		p->advice.then = rules_manual_step(ctx, REQUESTS_QUEUE_ADVICE);
 	}
@@ -373,9 +373,9 @@ void rule_drain_lost(struct rule_context *ctx)
 			p->statement.why =
 				rules_text(ctx, "it was %s at the last check before an HAProxy %s",
 					   row->was_maint ? "in maintenance" : "drained", event);
-		p->evidence =
-			rules_text(ctx, "haproxy:%s: %s status=\"%s\" after a %s", proxy->instance,
-				   p->subject, text_or(proxy->row->status, "?"), event);
+		p->evidence = rules_text(ctx, "HAProxy on %s: %s status=\"%s\" after a %s",
+					 proxy->instance, p->subject,
+					 text_or(proxy->row->status, "?"), event);
 		p->since_ms = row->drain_lost_ms;
 		if (history_was_deployed(ctx, proxy, row))
 			grade_note(p, GRADE_HARMLESS);
@@ -402,10 +402,11 @@ void rule_haproxy_reloaded(struct rule_context *ctx)
 						   .verb = VERB_WAS,
 						   .state = "reloaded or restarted",
 						   .why = "counters were reset" };
-		p->evidence = rules_text(ctx,
-					 "haproxy:%s: counters or uptime decreased, or the process "
-					 "changed: pid %" PRId64,
-					 name, instance->pid);
+		p->evidence =
+			rules_text(ctx,
+				   "HAProxy on %s: counters or uptime decreased, or the process "
+				   "changed: pid %" PRId64,
+				   name, instance->pid);
 		p->since_ms = instance->reloaded_ms;
 	}
 }

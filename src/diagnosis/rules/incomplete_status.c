@@ -51,7 +51,7 @@ void rule_servers_hidden(struct rule_context *ctx)
 			.is_effect = true,
 			.why = "down servers may be hidden",
 		};
-		p->evidence = rules_text(ctx, "haproxy:%s: %s/BACKEND status=\"%s\"",
+		p->evidence = rules_text(ctx, "HAProxy on %s: %s/BACKEND status=\"%s\"",
 					 service->instance, row->proxy, row->status);
 		p->advice.then = rules_manual_step(
 			ctx, "read the statistics without a filter, such as \";up\" in the URL");
@@ -76,7 +76,7 @@ void rule_server_state_unknown(struct rule_context *ctx)
 						   .verb = VERB_HAS,
 						   .state = "an unrecognized state",
 						   .reason = row->status };
-		p->evidence = rules_text(ctx, "haproxy:%s: %s status=\"%.60s\"", proxy->instance,
+		p->evidence = rules_text(ctx, "HAProxy on %s: %s status=\"%.60s\"", proxy->instance,
 					 p->subject, row->status);
 	}
 }

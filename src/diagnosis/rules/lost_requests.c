@@ -378,10 +378,10 @@ void rule_frontend_was_full(struct rule_context *ctx)
 				lost_requests_span_text(ctx, requests_span_ms(served->readings))),
 			.why = rules_text(ctx, "all %" PRId64 " sessions were in use", limit),
 		};
-		p->evidence = rules_text(
-			ctx,
-			"haproxy:%s: the session peak of %s/FRONTEND rose to its limit, %" PRId64,
-			served->proxy->instance, p->subject, limit);
+		p->evidence = rules_text(ctx,
+					 "HAProxy on %s: the session peak of %s/FRONTEND rose to "
+					 "its limit, %" PRId64,
+					 served->proxy->instance, p->subject, limit);
 		p->advice.first = proxy_views_clients_step(ctx, served->proxy->instance);
 		p->advice.then = rules_manual_step(
 			ctx, "if the traffic is legitimate, raise this frontend's maxconn");
@@ -707,8 +707,9 @@ static void lost_requests_add_length(struct rule_context *ctx, const struct fail
 	p->statement.why =
 		rules_words(ctx, "they lasted ",
 			    CLOCK_DURATION(session_length_mean_ms(length->usual)), " before");
-	p->evidence = rules_words(ctx, "haproxy:", served->proxy->instance, ": by scur and stot, ",
-				  row->proxy, "'s mean session length has changed tenfold");
+	p->evidence =
+		rules_words(ctx, "HAProxy on ", served->proxy->instance, ": by scur and stot, ",
+			    row->proxy, "'s mean session length has changed tenfold");
 }
 
 /* Fewer errors since HAProxy's start may be those of its first seconds. */
@@ -828,7 +829,7 @@ static void lost_requests_add_lag(struct rule_context *ctx, const struct failure
 	p->statement.then = rules_words(ctx, "they took ",
 					CLOCK_DURATION(served->series->lag.before_ms), " before");
 	p->evidence =
-		rules_words(ctx, "haproxy:", served->proxy->instance, ": the average rtime of ",
+		rules_words(ctx, "HAProxy on ", served->proxy->instance, ": the average rtime of ",
 			    served->proxy->row->proxy, " has risen tenfold");
 }
 
@@ -856,10 +857,11 @@ void rule_clients_wait(struct rule_context *ctx)
 			grade_note(p, GRADE_HARMLESS);
 			p->statement.why = "probably long polling, since all take equally long";
 		}
-		p->evidence = rules_words(ctx, "haproxy:", ctx->haproxy.proxies[i].proxy->instance,
-					  ": ", row->proxy, "/", row->name,
-					  mode->limit == 0 ? " has a recent average " : " has a ",
-					  hap_number_column(mode->level), " of ", value);
+		p->evidence =
+			rules_words(ctx, "HAProxy on ", ctx->haproxy.proxies[i].proxy->instance,
+				    ": ", row->proxy, "/", row->name,
+				    mode->limit == 0 ? " has a recent average " : " has a ",
+				    hap_number_column(mode->level), " of ", value);
 	}
 	for (size_t i = 0; mode->level == HAP_RTIME && i < ctx->haproxy.proxy_count; i++) {
 		lost_requests_add_lag(ctx, mode, &ctx->haproxy.proxies[i]);

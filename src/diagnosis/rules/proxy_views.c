@@ -182,8 +182,9 @@ const char *proxy_views_only_here(struct rule_context *ctx)
 const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
 				 const char *what, int64_t some, int64_t all)
 {
-	return rules_text(ctx, "haproxy:%s: %s/%s %" PRId64 " of %" PRId64 " %s", proxy->instance,
-			  proxy->row->proxy, proxy->row->name, some, MAX(some, all), what);
+	return rules_text(ctx, "HAProxy on %s: %s/%s %" PRId64 " of %" PRId64 " %s",
+			  proxy->instance, proxy->row->proxy, proxy->row->name, some,
+			  MAX(some, all), what);
 }
 
 /* Not by rules_words(): there may be thousands, and it cuts long names, which must stay unique. */

@@ -42,7 +42,7 @@ const char *proxy_views_seen_in(struct rule_context *ctx, const struct row_group
 /* " in node1's HAProxy" if only that one of several was read, else "". */
 const char *proxy_views_only_here(struct rule_context *ctx);
 
-/* The evidence for failed requests: "haproxy:lb1: web/node2 12 of 40 failed" */
+/* The evidence for failed requests: "HAProxy on lb1: web/node2 12 of 40 failed" */
 const char *proxy_views_evidence(struct rule_context *ctx, const struct cluster_proxy *proxy,
 				 const char *what, int64_t some, int64_t all);
 

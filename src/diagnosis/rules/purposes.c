@@ -91,8 +91,8 @@ static struct problem *purposes_add_writers(struct rule_context *ctx,
 					   .name = s->backend,
 					   .verb = VERB_IS,
 					   .state = rules_words(ctx, "sending writes to ", names) };
-	p->evidence =
-		rules_words(ctx, "haproxy:", s->instance, ": ", s->backend, ": ", names, evidence);
+	p->evidence = rules_words(ctx, "HAProxy on ", s->instance, ": ", s->backend, ": ", names,
+				  evidence);
 	return p;
 }
 

@@ -28,7 +28,7 @@ const char *server_facts_evidence(struct rule_context *ctx, size_t at)
 	const char *admin = proxy->state == NULL || proxy->state->admin == 0
 				    ? ""
 				    : rules_text(ctx, " admin_state=%" PRIu32, proxy->state->admin);
-	return rules_words(ctx, "haproxy:", proxy->instance, ": ", proxy->row->proxy, "/",
+	return rules_words(ctx, "HAProxy on ", proxy->instance, ": ", proxy->row->proxy, "/",
 			   proxy->row->name, " status=\"", text_or(proxy->row->status, "?"), "\"",
 			   admin, check[0] == '\0' ? "" : " check: ", check);
 }

@@ -8,7 +8,7 @@
 
 #include "diagnosis/rules/context.h"
 
-/* "haproxy:ctl1: api/web1 status="DOWN 1/2" L4CON, Connection refused". */
+/* "HAProxy on ctl1: api/web1 status="DOWN 1/2" L4CON, Connection refused". */
 const char *server_facts_evidence(struct rule_context *ctx, size_t at);
 
 /* The time at which the state began, or -1. HAProxy counts the seconds since then. */

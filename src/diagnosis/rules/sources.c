@@ -18,6 +18,7 @@
 #include "model/network/liveness.h"
 #include "model/network/network.h"
 #include "model/network/passive.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 
 static const char *sources_reason(const struct snapshot_source *source)
@@ -28,8 +29,13 @@ static const char *sources_reason(const struct snapshot_source *source)
 static const char *sources_state_evidence(struct rule_context *ctx,
 					  const struct snapshot_source *source)
 {
-	return rules_text(ctx, "%s: state=%s, %s", source->name,
+	return rules_text(ctx, "%s: state=%s, %s", SOURCE_TITLE(source->name),
 			  fetch_state_name(source->status.state), sources_reason(source));
+}
+
+static const char *sources_title(struct rule_context *ctx, const struct snapshot_source *source)
+{
+	return rules_text(ctx, "%s", SOURCE_TITLE(source->name));
 }
 
 static const char *sources_daemon(const struct snapshot_source *source)
@@ -495,7 +501,7 @@ void rule_source_empty(struct rule_context *ctx)
 			continue;
 		bool haproxy = source->section_kind == SECTION_HAPROXY;
 		p->statement =
-			(struct statement){ .name = source->name,
+			(struct statement){ .name = sources_title(ctx, source),
 					    .verb = VERB_REPORTS,
 					    .state = haproxy ? "no backend or server with a state"
 							     : "no nodes",
@@ -504,7 +510,7 @@ void rule_source_empty(struct rule_context *ctx)
 			p->statement.state = "only links";
 			p->statement.then = "quorum state unknown";
 		}
-		p->evidence = rules_text(ctx, "%s: state=%s, %s", source->name,
+		p->evidence = rules_text(ctx, "%s: state=%s, %s", SOURCE_TITLE(source->name),
 					 fetch_state_name(source->status.state),
 					 nothing ? "empty" : "no quorum state");
 	}
@@ -524,14 +530,15 @@ void rule_rows_malformed(struct rule_context *ctx)
 			continue;
 		const struct haproxy *haproxy = section->data.haproxy;
 		p->statement = (struct statement){
-			.name = source->name,
+			.name = sources_title(ctx, source),
 			.verb = VERB_HAS,
 			.state = rules_text(ctx, "%zu malformed rows in its statistics",
 					    haproxy->malformed_count),
 			.why = "they are ignored",
 		};
-		p->evidence = rules_text(ctx, "%s: line %zu is malformed: %.60s", source->name,
-					 haproxy->malformed[0].line, haproxy->malformed[0].text);
+		p->evidence = rules_text(ctx, "%s: line %zu is malformed: %.60s",
+					 SOURCE_TITLE(source->name), haproxy->malformed[0].line,
+					 haproxy->malformed[0].text);
 	}
 }
 
@@ -553,12 +560,12 @@ void rule_source_stale(struct rule_context *ctx)
 		p->statement = sources_say(ctx, source, VERB_HAS, "no recent data from");
 		if (strcmp(source->kind, "file") == 0)
 			p->statement =
-				(struct statement){ .name = source->name,
+				(struct statement){ .name = sources_title(ctx, source),
 						    .verb = VERB_HAS,
 						    .state = rules_words(ctx, "data that is ", age,
 									 " old") };
 		p->statement.why = "what is shown may be out of date";
-		p->evidence = rules_text(ctx, "%s: state=stale", source->name);
+		p->evidence = rules_text(ctx, "%s: state=stale", SOURCE_TITLE(source->name));
 		p->since_ms = source->status.confirmed_ms;
 	}
 }

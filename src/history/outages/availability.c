@@ -17,6 +17,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "history/outages/sample_table.h"
+#include "model/source_title.h"
 
 const char *availability_kind_word(enum availability_kind kind)
 {
@@ -309,7 +310,7 @@ int64_t availability_unreached_ms(const struct availability_entity *service)
 char *availability_format_silence(char out[static AVAILABILITY_CAUSE_SIZE], const char *source,
 				  const char *reason)
 {
-	snprintf(out, AVAILABILITY_CAUSE_SIZE, "%s did not respond%s%.160s", source,
+	snprintf(out, AVAILABILITY_CAUSE_SIZE, "%s did not respond%s%.160s", SOURCE_TITLE(source),
 		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
 	return out;
 }

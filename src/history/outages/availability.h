@@ -24,7 +24,8 @@ struct sample_table;
 struct availability_unknown {
 	int64_t from_ms;
 	int64_t to_ms;
-	char cause[AVAILABILITY_CAUSE_SIZE]; /* "haproxy:lb1 did not answer: No route to host" */
+	char cause
+		[AVAILABILITY_CAUSE_SIZE]; /* "HAProxy on lb1 did not respond: No route to host" */
 	bool is_across; /* a resource was on the other side of a partition */
 };
 
@@ -196,7 +197,7 @@ void availability_blind(struct availability *availability, int64_t at_ms);
 /* Ends the time that is reported. */
 void availability_end(struct availability *availability, int64_t at_ms);
 
-/* "haproxy:lb1 did not answer: No route to host". Returns `out`. */
+/* "HAProxy on lb1 did not respond: No route to host". Returns `out`. */
 char *availability_format_silence(char out[static AVAILABILITY_CAUSE_SIZE], const char *source,
 				  const char *reason);
 

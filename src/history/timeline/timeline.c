@@ -32,6 +32,7 @@
 #include "history/timeline/state_read.h"
 #include "history/timeline/steps.h"
 #include "model/action_note.h"
+#include "model/source_title.h"
 
 /* A recorder reads each source at least this often (interval_ms of the collectors). */
 #define LOOKS_MS 5000
@@ -676,7 +677,8 @@ static void timeline_read_until(struct timeline_maker *m, enum turn turn, int64_
 		if (timeline_read_document(m, at, &err))
 			continue;
 		timeline_add_note(m, arena_printf(m->reported.arena, "cannot read %s: %s",
-						  m->saved->documents[at].source, err.text));
+						  SOURCE_TITLE(m->saved->documents[at].source),
+						  err.text));
 	}
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -34,7 +35,13 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 		       : of[source->status.state];
 }
 
-CELL_IS(get_name, cell_text(source_at(wc, row)->name))
+CELL(get_name)
+{
+	const char *name = source_at(wc, row)->name;
+	snprintf(scratch, SCRATCH_SIZE, "%s", SOURCE_TITLE(name));
+	return (struct field){ .type = FIELD_TEXT, .text = scratch, .plain = name };
+}
+
 CELL_IS(get_state, cell_text_as(fetch_state_name(source_at(wc, row)->status.state),
 				mark_severity(mark(wc, row))))
 

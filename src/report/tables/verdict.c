@@ -23,6 +23,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
 #include "model/problem.h"
+#include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/words.h"
 
@@ -233,7 +234,8 @@ static void judge_calm(const struct world_cluster *wc, struct arena *arena, stru
 		return;
 	}
 	verdict->word = "READING";
-	verdict->text = arena_printf(arena, "no problems so far; waiting for %s", awaited->name);
+	verdict->text = arena_printf(arena, "no problems so far; waiting for %s",
+				     SOURCE_TITLE(awaited->name));
 }
 
 const char *verdict_word(enum severity severity)
@@ -519,18 +521,18 @@ static struct statement say_lost(const struct snapshot_source *first, size_t los
 	char how[64];
 	const bool failed = first->status.state == FETCH_FAILED;
 	const char *reason = first->status.reason;
-	const char *source = arena_printf(arena, "%s %s%s%s", first->name,
+	const char *source = arena_printf(arena, "%s %s%s%s", SOURCE_TITLE(first->name),
 					  source_words(first, now_ms, how, sizeof(how)),
 					  reason[0] == '\0' ? "" : ": ", reason);
 	if (lost < asked && lost == 1)
-		return (struct statement){
-			.name = "holter",
-			.verb = failed ? VERB_CANNOT : VERB_HAS,
-			.state = arena_printf(arena, "%s %s",
-					      failed ? "read" : "no recent data from", first->name),
-			.reason = verdict_data_age(first, now_ms, arena),
-			.why = reason[0] == '\0' ? NULL : reason
-		};
+		return (struct statement){ .name = "holter",
+					   .verb = failed ? VERB_CANNOT : VERB_HAS,
+					   .state = arena_printf(arena, "%s %s",
+								 failed ? "read"
+									: "no recent data from",
+								 SOURCE_TITLE(first->name)),
+					   .reason = verdict_data_age(first, now_ms, arena),
+					   .why = reason[0] == '\0' ? NULL : reason };
 	if (lost < asked)
 		return (struct statement){
 			.state = arena_printf(arena,
