@@ -470,21 +470,19 @@ bool source_is_lost(const struct snapshot_source *source, int64_t now_ms)
 	return mark == MARK_UNKNOWN || mark == MARK_WARNING || mark == MARK_CRITICAL;
 }
 
-/* Whether a source does not answer because of what the verdict tells: the first problem. */
-static bool is_lost_with_worst(const struct problems *problems,
-			       const struct snapshot_source *source)
+/* Whether an HAProxy is out of reach because of another problem, such as a lost node or a stop. */
+static bool verdict_is_effect(const struct problems *problems, const struct snapshot_source *source)
 {
-	size_t at = 0;
-	while (problems != NULL && at < problems->count &&
-	       (problems->items[at].id != PROBLEM_SOURCE_FAILED ||
-		!subject_thing_is(&problems->items[at].about, ENTITY_SOURCE, source->name)))
-		at++;
-	if (problems == NULL || at == problems->count || snapshot_was_denied(&source->status))
+	if (problems == NULL || source->section_kind != SECTION_HAPROXY ||
+	    snapshot_was_denied(&source->status))
 		return false;
-	while (problems->items[at].cause != PROBLEM_NO_CAUSE)
-		at = problems->items[at].cause;
-	const struct item first = item_first(problems);
-	return first.is_current && at == first.lead && first.cause->id != PROBLEM_SOURCE_FAILED;
+	for (size_t i = 0; i < problems->count; i++) {
+		const struct problem *p = &problems->items[i];
+		if (p->kind == PROBLEM_UNREAD && p->cause != PROBLEM_NO_CAUSE &&
+		    subject_thing_is(&p->about, ENTITY_SOURCE, source->name))
+			return true;
+	}
+	return false;
 }
 
 /* "data 5s old"; NULL if there is none, or it is still recent. */
@@ -495,23 +493,6 @@ static const char *verdict_data_age(const struct snapshot_source *source, int64_
 	return age_ms < VERDICT_AGE_SHOWN_MS
 		       ? NULL
 		       : arena_printf(arena, "data %s old", CLOCK_DURATION(age_ms / 1000 * 1000));
-}
-
-/* Else a second fault would be looked for, where there is none. Pacemaker says that HAProxy does not run there, unless it is the
- * cluster or the node that cannot be reached. */
-static struct statement say_lost_with_worst(struct item first, const struct snapshot_source *source,
-					    int64_t now_ms, struct arena *arena)
-{
-	struct statement said = { .name = source->name,
-				  .verb = VERB_DOES_NOT,
-				  .state = "respond because HAProxy is stopped" };
-	if (first.cause->id == PROBLEM_CLUSTER_UNREACHABLE)
-		said.state = "respond either";
-	else if (first.cause->id == PROBLEM_NODE_UNCLEAN ||
-		 (first.incident != NULL && first.incident->location.is_lost_node))
-		said.state = "respond because its node was lost";
-	said.reason = verdict_data_age(source, now_ms, arena);
-	return said;
 }
 
 /* Of two the one that failed is told rather than the one that is late. */
@@ -600,6 +581,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 	size_t lost = 0;
 	size_t denied = 0;
 	size_t named = 0;
+	size_t effects = 0;
 	bool has_remote_failure = false;
 	size_t asked = 0;
 	bool seen = false; /* there is a picture */
@@ -615,6 +597,7 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 			first = source;
 		lost++;
 		named += verdict_names_source(wc->problems, source);
+		effects += verdict_is_effect(wc->problems, source);
 		denied += snapshot_was_denied(&source->status);
 		if (source->status.state == FETCH_FAILED && !snapshot_failed_here(&source->status))
 			has_remote_failure = true;
@@ -649,9 +632,9 @@ const struct statement *verdict_lost_saying(const struct world_cluster *wc, int6
 					    .then = seen ? "all data shown may be stale" : NULL };
 		return said;
 	}
-	*said = lost == 1 && lost < asked && is_lost_with_worst(wc->problems, first)
-			? say_lost_with_worst(item_first(wc->problems), first, now_ms, arena)
-			: say_lost(first, lost, asked, seen, now_ms, arena);
+	if (effects == lost && lost < asked)
+		return NULL;
+	*said = say_lost(first, lost, asked, seen, now_ms, arena);
 	return said;
 }
 
