@@ -293,7 +293,7 @@ static size_t event_lines_count_presses(const struct world *world, const struct 
 										       : 0;
 }
 
-/* "press { twice to see why: it steps back to 02:21" */
+/* "press { twice to go back to this incident (02:21)" */
 static void event_lines_write_step(struct bytes *step, const struct world *world,
 				   const struct event *incident)
 {
@@ -307,7 +307,7 @@ static void event_lines_write_step(struct bytes *step, const struct world *world
 	if (presses == 0)
 		bytes_append_string(step, " to step back to each critical moment");
 	else
-		bytes_printf(step, " to see why (steps back to %s)",
+		bytes_printf(step, " to go back to this incident (%s)",
 			     CLOCK_LOCAL(incident->wall_ms, CLOCK_MINUTES));
 }
 

@@ -97,7 +97,7 @@ class Gallery(Case):
 
     def test_each_code_has_a_card(self):
         codes = re.findall(r'X\(PROBLEM_\w+, "(.*)"\)', pathlib.Path(SOURCE, "src/model/problem.h").read_text(encoding="utf-8"))
-        self.assertEqual({key.split(",")[0] for key in self.gallery}, set(codes))
+        self.assertEqual({key.split(",")[0] for key in self.gallery}, set(codes) - {"haproxy-reloaded"})  # only scripts get that one
 
     def test_each_card_fits_in_nine_lines(self):
         self.assertEqual([key for key, lines in self.gallery.items() if sum(not LABELED.match(line) for line in lines) > CARD_LINES], [])

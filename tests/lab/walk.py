@@ -218,7 +218,7 @@ def walk_a_reload_undoes_a_drain(walk, lab, cause):
         "node1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=haproxy",
         "/usr/lib/ocf/resource.d/holter/haproxy", "reload",
     )  # fmt: skip
-    walk.event("info", r"HAProxy reloaded on .*: counters reset")
+    walk.event("info", r"HAProxy reloaded on .*")
     walk.event("warning", r"server api/node3 is up: the reload cleared its drain or maintenance state", "api/node3")
     walk.ended("server-drain", "api/node3")
     # Whoever has reloaded it gets 10s to set the state again.

@@ -479,11 +479,11 @@ static void a_reload_is_told_and_what_it_undid(void **state)
 {
 	struct plane p = plane_well();
 	p.info->pid = 11;
-	expect_from_well(&p, "info vip: HAProxy reloaded on vip: counters reset\n");
+	expect_from_well(&p, "info vip: HAProxy reloaded on vip\n");
 	p = plane_well();
 	p.info->pid = 9;
 	p.server->state = HAP_STATE_DRAIN;
-	expect_to_well(&p, "info vip: HAProxy reloaded on vip: counters reset\n"
+	expect_to_well(&p, "info vip: HAProxy reloaded on vip\n"
 			   "warning nova_api/ctl2: server nova_api/ctl2 is up: the reload cleared "
 			   "its drain or maintenance state\n");
 }
@@ -514,8 +514,7 @@ static void counters_that_went_back_are_no_reload_by_themselves(void **state)
 		}
 		expect(compare(builder_join(planes[0].b, NULL, 0),
 			       builder_join(planes[1].b, NULL, 0)),
-		       rows[i].reloaded ? "info vip: HAProxy reloaded on vip: counters reset\n"
-					: "");
+		       rows[i].reloaded ? "info vip: HAProxy reloaded on vip\n" : "");
 	}
 }
 

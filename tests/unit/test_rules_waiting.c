@@ -80,7 +80,7 @@ static const struct problem *expect_summary(const struct judged *judged, const c
 	return problem_with_steps(&problems->items[0]);
 }
 
-#define STARTING "Pacemaker is starting db on n2 (25s, usually 20s); 1 of about 6 actions done"
+#define STARTING "Pacemaker is starting db on n2 (25s, usually 20s)"
 
 static void a_chain_that_is_starting_is_one_outage(void **state)
 {
@@ -97,8 +97,7 @@ static void a_chain_that_is_starting_is_one_outage(void **state)
 static void a_pause_is_bridged_but_ends(void **state)
 {
 	struct judged judged = judged_build(build_chain(25000, 22000));
-	expect_summary(&judged, "transition-running",
-		       "Pacemaker is running a transition; 2 of about 6 actions done");
+	expect_summary(&judged, "transition-running", "Pacemaker is running a transition");
 	judged_done(&judged);
 
 	judged = judged_build(build_chain(40000, 22000));
@@ -113,7 +112,7 @@ static void an_overdue_action_gets_the_step(void **state)
 	const struct problem *p =
 		expect_summary(&judged, "transition-running",
 			       "Pacemaker is stuck starting db on n2 (2m, usually "
-			       "20s); 1 of about 6 actions done");
+			       "20s)");
 	assert_string_equal(problem_command(p), "ssh n2 grep db " PCMK_LOG);
 	assert_int_equal(sequence_judge_goal(judged.cluster, p, GOAL_TRANSITION_OVER, NULL),
 			 TRI_TRUE);
@@ -127,7 +126,7 @@ static void a_lost_probe_stalls_the_starts(void **state)
 	record(b, "api", "n1", "probe", 180000, -1);
 	struct judged judged = judged_build(b);
 	expect_summary(&judged, "transition-running",
-		       "Pacemaker is stuck probing api on n1 (for 3m); 2 of about 6 actions done");
+		       "Pacemaker is stuck probing api on n1 (for 3m)");
 	judged_done(&judged);
 }
 
@@ -334,8 +333,7 @@ static void a_standby_is_the_one_cause_of_what_it_moves(void **state)
 	record(b, "db", "n3", "stop", 28000, 2000);
 	struct judged judged = judged_build(b);
 	const struct problem *p = expect_summary(
-		&judged, "node-standby",
-		"Pacemaker is starting db on n2 (25s, usually 20s); 2 of about 7 actions done");
+		&judged, "node-standby", "Pacemaker is starting db on n2 (25s, usually 20s)");
 	assert_int_equal(p->steps.items[0].kind, REMEDY_WAIT);
 	judged_done(&judged);
 }

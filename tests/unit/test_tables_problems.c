@@ -785,11 +785,11 @@ static void assert_step_to_outage(struct shown *f, int64_t outage_ms, const char
 	clock_stand(CLOCK_UNKNOWN);
 	surface_dump(&surface, &dump);
 	const char *when = CLOCK_LOCAL(now_ms - outage_ms, CLOCK_MINUTES);
-	assert_non_null(strstr(dump.data,
-			       step == NULL ? "next  press { to step back to each"
-					    : arena_printf(f->w.arena,
-							   "next  %s to see why (steps back to %s)",
-							   step, when)));
+	assert_non_null(strstr(
+		dump.data,
+		step == NULL ? "next  press { to step back to each"
+			     : arena_printf(f->w.arena, "next  %s to go back to this incident (%s)",
+					    step, when)));
 	assert_string_equal(earlier, arena_printf(f->w.arena, "users were affected at %s", when));
 	bytes_done(&dump);
 	surface_done(&surface);

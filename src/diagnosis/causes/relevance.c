@@ -139,6 +139,19 @@ static bool relevance_is_of_reload(const struct problem *p, const char *text)
 		"New worker |Loading success.|haproxy version is |path to executable is ", text);
 }
 
+/* Lines that give no cause: Apache's at each start, corosync's at any loss of a node, and a daemon's
+ * last one when Pacemaker is stopping it. */
+static bool relevance_is_causeless(const struct problem *p, const char *text)
+{
+	return text_has_prefix_of("AH00094: Command line|AH00558: |A processor failed|"
+				  "A new membership|Failed to receive the leave message|"
+				  "Token has not been received|Sync members|Sync left|Members[|"
+				  "Completed service synchronization",
+				  text) ||
+	       text_contains(text, "resuming normal operations") ||
+	       (p->id == PROBLEM_TRANSITION_RUNNING && text_contains(text, ", shutting down"));
+}
+
 /* systemd's verdict on a unit, which says less than any better line. */
 static bool relevance_is_verdict(const char *text)
 {
@@ -157,6 +170,7 @@ static struct relevance relevance_begin(const struct causes *causes, const struc
 static bool relevance_accept(struct relevance *r, const struct mention *line, int64_t at_ms)
 {
 	if (relevance_is_routine(line->text) || relevance_is_of_reload(r->problem, line->text) ||
+	    relevance_is_causeless(r->problem, line->text) ||
 	    (r->from_ms != 0 && relevance_is_verdict(line->text)) ||
 	    mentions_is_of_other(r->causes->cluster, r->problem, line, r->causes->scratch))
 		return false;

@@ -94,8 +94,7 @@ static void diff_proxies_check_reload(struct diff *d, struct diff_instance *in)
 		return;
 	const struct statement statement = { .name = "HAProxy",
 					     .state = diff_proxies_renewal_text(in),
-					     .location = in->name,
-					     .why = "counters reset" };
+					     .location = in->name };
 	event_set_location(
 		event_add_statement(d->out, EVENT_PROXY, SEVERITY_INFO, in->name, &statement),
 		in->name);

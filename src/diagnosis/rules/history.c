@@ -400,8 +400,7 @@ void rule_haproxy_reloaded(struct rule_context *ctx)
 		p->statement = (struct statement){ .kind = "HAProxy",
 						   .name = name,
 						   .verb = VERB_WAS,
-						   .state = "reloaded or restarted",
-						   .why = "counters were reset" };
+						   .state = "reloaded or restarted" };
 		p->evidence =
 			rules_text(ctx,
 				   "HAProxy on %s: counters or uptime decreased, or the process "

@@ -41,10 +41,6 @@ struct statement activity_statement(const struct running_transition *transition,
 	struct statement statement = { .name = "Pacemaker",
 				       .verb = VERB_IS,
 				       .state = tasks[action->task].doing };
-	/* The recovery is not known before the fencing has ended. */
-	if (transition->total > 1 && action->task != AWAITED_FENCE)
-		statement.then = arena_printf(arena, "%zu of about %zu actions done",
-					      transition->done, transition->total);
 	if (action->task == AWAITED_NOTHING)
 		return statement;
 	statement.reason = activity_timing(action, arena);

@@ -8,7 +8,7 @@
 #include "model/live_incident.h"
 #include "model/running_transition.h"
 
-/* "Pacemaker is starting galera on node1 (40s, usually 55s); 3 of about 7 actions done" */
+/* "Pacemaker is starting galera on node1 (40s, usually 55s)" */
 struct statement activity_statement(const struct running_transition *transition,
 				    struct arena *arena);
 

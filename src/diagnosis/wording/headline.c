@@ -98,7 +98,7 @@ static struct statement headline_generalize(const struct live_incident *incident
 	const bool is_outage = is_failing && incident->severity == SEVERITY_CRITICAL;
 	statement.verb = VERB_IS;
 	if (is_single && location->at.node != NULL && !is_outage) {
-		statement.state = "unhealthy";
+		statement.state = cause->id == PROBLEM_SERVER_FLAPPING ? "flapping" : "unhealthy";
 	} else if (is_outage ||
 		   (cause->of_clients && (is_failing || cause->kind == PROBLEM_LOSS))) {
 		const bool is_other = !is_single || headline_is_beside_outage(incident);

@@ -58,8 +58,9 @@ static struct item item_find_notice(const struct problems *problems, size_t from
 {
 	for (size_t i = from; problems != NULL && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
+		/* A reload needs no action, and Events has it. */
 		if (p->incident != 0 || p->cause != PROBLEM_NO_CAUSE ||
-		    problem_shares_line(problems, i))
+		    p->id == PROBLEM_HAPROXY_RELOADED || problem_shares_line(problems, i))
 			continue;
 		struct item notice = item_of_problem(problems, i);
 		notice.is_alone = false;

@@ -366,9 +366,10 @@ static bool add_down_services(struct facts *facts, const struct cluster *cluster
 	return true;
 }
 
-/* Servers that HAProxy calls up on nodes that have just gone. Adds the nodes' names, " (ctl2)". */
+/* Servers that HAProxy calls up on nodes that have just gone. Adds the nodes' names, " (ctl2)",
+ * and takes their servers off `failing`. */
 static int64_t count_doubtful(const struct cluster *cluster, const struct history *history,
-			      struct bytes *names)
+			      struct bytes *names, int64_t *failing)
 {
 	int64_t count = 0;
 	for (size_t i = 0; i < cluster->node_count; i++) {
@@ -379,6 +380,7 @@ static int64_t count_doubtful(const struct cluster *cluster, const struct histor
 			continue;
 		bytes_printf(names, "%s%s", count == 0 ? " (" : ", ", node->name);
 		count += (int64_t)up;
+		*failing -= once[SERVER_FAILING];
 	}
 	if (count > 0)
 		bytes_append_string(names, ")");
@@ -387,10 +389,11 @@ static int64_t count_doubtful(const struct cluster *cluster, const struct histor
 
 /* How many servers are up, and of how many that is not known. */
 static enum mark add_servers(struct facts *facts, const struct cluster *cluster,
-			     const struct cluster_counts *counts, const struct history *history)
+			     const struct cluster_counts *counts, const struct history *history,
+			     int64_t *failing)
 {
 	struct bytes names = { 0 };
-	int64_t doubtful = count_doubtful(cluster, history, &names);
+	int64_t doubtful = count_doubtful(cluster, history, &names, failing);
 	next_part(facts, "; ");
 	counted_servers(&facts->text, counts, doubtful);
 	size_t begin = facts->text.len;
@@ -459,7 +462,8 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 		return;
 	bool is_down = add_down_services(facts, cluster, path);
 	is_down = add_full(facts, cluster->snapshot) || is_down;
-	enum mark mark = add_servers(facts, cluster, counts, history);
+	int64_t failing = servers.failing;
+	enum mark mark = add_servers(facts, cluster, counts, history, &failing);
 	const int64_t standbys = servers.standbys;
 	const int64_t unneeded = servers.unneeded;
 	if (blame_count(facts, counts->haproxy.servers_down - standbys - unneeded, "DOWN",
@@ -467,7 +471,6 @@ static void add_haproxy(struct facts *facts, const struct cluster *cluster,
 		mark = MARK_WARNING;
 	add_count(facts, standbys, "in another role");
 	add_count(facts, unneeded, "not needed");
-	int64_t failing = servers.failing;
 	if (blame_count(facts, failing, failing == 1 ? "failing check" : "failing checks",
 			MARK_INFO) &&
 	    mark == MARK_OK)
@@ -847,8 +850,8 @@ static void add_losses(struct facts *facts, const struct cluster *cluster)
 	} else if (losses->state == LOSSES_PENDING) {
 		bytes_append_string(&facts->text, "simulating the loss of each node");
 	} else if (losses->state == LOSSES_FAILED) {
-		bytes_printf(&facts->text, "cannot check: %s", losses->reason);
-		mark = MARK_WARNING;
+		bytes_printf(&facts->text, "not checked (%s)", losses->reason);
+		mark = clock_stands() ? MARK_OFF : MARK_WARNING;
 	} else if (losses->state == LOSSES_TOO_SLOW) {
 		bytes_printf(&facts->text, "the check takes %s, so it runs only on demand",
 			     clock_duration(losses->round_ms, round, sizeof(round)));
@@ -913,7 +916,13 @@ static void facts_mark_summaries(struct facts *facts, size_t first)
 
 size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fact out[FACTS_MAX])
 {
-	return facts_make_with_loss(wc, facts_sum_loss(wc), arena, out);
+	const size_t count = facts_make_with_loss(wc, facts_sum_loss(wc), arena, out);
+	struct facts facts = { .items = out, .count = count, .arena = arena };
+	if (wc->cluster->pacemaker != NULL) {
+		add_leader(&facts, wc->cluster);
+		add_options(&facts, &wc->cluster->pacemaker->summary);
+	}
+	return facts.count;
 }
 
 size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss loss,
@@ -938,8 +947,6 @@ size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss l
 	if (cluster->pacemaker == NULL)
 		return facts.count;
 	add_losses(&facts, cluster);
-	add_leader(&facts, cluster);
-	add_options(&facts, &cluster->pacemaker->summary);
 	add_change(&facts, cluster);
 	return facts.count;
 }

@@ -41,6 +41,8 @@ size_t facts_make(const struct world_cluster *wc, struct arena *arena, struct fa
 /* The recent requests of all services. That is most of the cost of facts_make() on a large site, and
  * changes only with a poll. */
 struct served_loss facts_sum_loss(const struct world_cluster *wc);
+
+/* For the overview: without the DC, which its grid marks, and without the cluster properties. */
 size_t facts_make_with_loss(const struct world_cluster *wc, struct served_loss loss,
 			    struct arena *arena, struct fact out[FACTS_MAX]);
 
