@@ -86,7 +86,12 @@ static void draw_title(const struct chrome *chrome, struct surface *surface, int
 	if (room < 6)
 		room = 6;
 	x += 2 + surface_fit(surface, left, x + 2, y, room, role, chrome->cluster);
-	draw_title_marks(chrome, surface, left, x);
+	x += draw_title_marks(chrome, surface, left, x);
+	if (chrome->live == NULL || chrome->frozen != NULL)
+		return;
+	const int live_x = end - 1 - text_width(chrome->live);
+	if (live_x > x)
+		surface_text(surface, left, live_x, y, -1, role, chrome->live);
 }
 
 /* How tabs are written. */
@@ -277,7 +282,7 @@ void chrome_draw_planned(const char *text, struct surface *surface, int x, int y
 /* Bytes of a source's name before its instance. */
 static size_t group_bytes(const char *name)
 {
-	return strcspn(name, ":");
+	return strcspn(name, " ");
 }
 
 static bool is_calm(const struct chrome_source *source)
@@ -388,16 +393,14 @@ static void draw_under_way(const char *text, struct surface *surface, struct rec
 	line->width -= width + 1;
 }
 
-void chrome_draw_sources(const struct chrome *chrome, struct surface *surface, int y)
+static void chrome_draw_sources(const struct chrome *chrome, struct surface *surface, int y)
 {
-	struct rect line = line_at(surface, y, ROLE_DIM);
+	line_at(surface, y, ROLE_DIM);
 	struct rect inside = { 1, y, surface->width - 2, 1 };
 	if (chrome->under_way != NULL)
 		draw_under_way(chrome->under_way, surface, &inside);
 	struct rect nothing = { 1, y, 0, 0 };
-	if (chrome->source_count == 0)
-		surface_text(surface, line, 1, y, -1, ROLE_WARNING, "no source");
-	else if (draw_each(chrome, surface, nothing) <= inside.width)
+	if (draw_each(chrome, surface, nothing) <= inside.width)
 		draw_each(chrome, surface, inside);
 	else
 		draw_grouped(chrome, surface, inside);
@@ -505,7 +508,8 @@ struct rect chrome_draw(const struct chrome *chrome, struct surface *surface,
 	if (chrome->planned != NULL || surface->height >= AIRY)
 		chrome_draw_planned(chrome->planned, surface, 1, top++);
 	chrome_draw_keys(chrome, surface, --bottom, hits);
-	chrome_draw_sources(chrome, surface, --bottom);
+	if (chrome->source_count > 0 || chrome->under_way != NULL)
+		chrome_draw_sources(chrome, surface, --bottom);
 	return (struct rect){ 1, top, surface->width - 2, bottom - top };
 }
 

@@ -7,8 +7,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
+#include "model/liveness.h"
+#include "model/source_title.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/cell.h"
 #include "report/tables/verdict.h"
@@ -78,14 +81,20 @@ void details_section(struct details *d, const char *title, const char *note)
 	d->nothing = 0;
 }
 
+/* The one whose data the page shows. NULL if there is none, or several HAProxys have a part in it. */
 static const struct snapshot_source *source_of(const struct details *d, enum section_kind kind)
 {
 	const struct snapshot *snapshot = d->wc->snapshot;
+	const struct snapshot_source *found = NULL;
+	size_t count = 0;
 	for (size_t i = 0; i < snapshot->source_count; i++) {
-		if (snapshot->sources[i].section_kind == kind)
-			return &snapshot->sources[i];
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != kind || snapshot_is_passive(&source->status))
+			continue;
+		found = source;
+		count++;
 	}
-	return NULL;
+	return count == 1 ? found : NULL;
 }
 
 const char *details_host(const struct details *d)
@@ -97,14 +106,13 @@ const char *details_host(const struct details *d)
 void details_section_of(struct details *d, const char *title, enum section_kind kind)
 {
 	char words[64];
-	char note[128];
 	const struct snapshot_source *source = source_of(d, kind);
-	if (source == NULL) {
-		details_section(d, title, "");
-		return;
-	}
-	snprintf(note, sizeof(note), "%s, %s", source->name,
-		 source_words(source, d->now_ms, words, sizeof(words)));
+	const char *note = "";
+	if (source != NULL && !liveness_is_live(&source->status, d->now_ms))
+		note = arena_printf(d->arena, "%s, %s", SOURCE_TITLE(source->name),
+				    source_words(source, d->now_ms, words, sizeof(words)));
+	else if (source != NULL && source->instance != NULL)
+		note = arena_printf(d->arena, "from %s", SOURCE_TITLE(source->name));
 	details_section(d, title, note);
 }
 

@@ -7,8 +7,10 @@
 #include <stdio.h>
 
 #include "base/attr.h"
+#include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/liveness.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/verdict.h"
@@ -198,9 +200,32 @@ struct rect parts_section(struct surface *surface, struct rect rect, const char 
 	return (struct rect){ rect.x, rect.y + 1, rect.width, rect.height - 1 };
 }
 
+/* "live", with the hosts from which Pacemaker and corosync are read over ssh; NULL unless all
+ * monitored sources are. */
+static const char *parts_live(const struct snapshot *snapshot, int64_t now_ms, struct arena *arena)
+{
+	const char *words = NULL;
+	const char *hosts = NULL;
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->status.state == FETCH_OFF)
+			continue;
+		if (!liveness_is_live(&source->status, now_ms))
+			return NULL;
+		words = "live";
+		if (source->host != NULL && source->instance == NULL &&
+		    !same_text(hosts, host_name(source->host)))
+			hosts = arena_join(arena, hosts, " and ", host_name(source->host));
+	}
+	return hosts == NULL ? words : arena_printf(arena, "live via %s", hosts);
+}
+
 void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena *arena,
 		   struct chrome *chrome)
 {
+	chrome->live = parts_live(wc->snapshot, now_ms, arena);
+	if (chrome->live != NULL)
+		return;
 	const bool is_haproxy_only = snapshot_is_haproxy_only(wc->snapshot);
 	struct chrome_source *sources =
 		arena_array(arena, wc->snapshot->source_count, sizeof(*sources));
@@ -211,7 +236,7 @@ void parts_sources(const struct world_cluster *wc, int64_t now_ms, struct arena 
 		if (is_haproxy_only && source->section_kind != SECTION_HAPROXY)
 			continue;
 		sources[count++] = (struct chrome_source){
-			.name = source->name,
+			.name = arena_strdup(arena, SOURCE_TITLE(source->name)),
 			.mark = source_mark(source, now_ms),
 			.text = arena_strdup(arena,
 					     source_words(source, now_ms, text, sizeof(text))),

@@ -111,7 +111,7 @@ def bench(size, folder):
     with open(config, "w", encoding="utf-8") as file:
         file.write(f'cluster big {{\n pacemaker = "local"\n corosync = "off"\n haproxy = "off"\n helper-path = "{HELPER}"\n}}\n')
     screen = Screen([HOLTER, f"--config={config}", "--cluster=big", "--timeout=300s"], folder, lines=60)
-    screen.see("pacemaker live", 300)
+    screen.see("(Pacemaker|holter .*) live", 300)
     screen.keys("2")
     screen.see(SHOWN["off"], 120)
     most, times = LIMITS.get(size, (100, 0))

@@ -81,7 +81,7 @@ def preview(folder):
 
 def console(folder, view, *options, holter=HOLTER):
     screen = Screen([holter, *options], folder, lines=60)
-    screen.see("pacemaker live", 30)
+    screen.see("(Pacemaker|holter .*) live", 30)
     screen.keys(view)
     return screen
 

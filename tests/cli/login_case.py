@@ -11,7 +11,7 @@ import tempfile
 import cli_case
 import sshd_case
 from cli_case import HOLTER, LONG_TIMEOUT, wait_until
-from tmux_console import Console
+from tmux_console import Console, live
 
 PASSWORD = "correct horse $taple"
 PHRASE = "a long phrase"
@@ -133,7 +133,7 @@ class PasswordCase(LoginCase):
 
     def await_logins(self, console, count):
         wait_until(lambda: self.log("holter").count(": connected") >= count, console.written, console)
-        console.see(r"^( . haproxy:\w+ live ?)+$")
+        console.see(live())
 
     def await_prompt(self, console, warning):
         """A console that has run for a while asks only after a key."""

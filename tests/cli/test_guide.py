@@ -124,7 +124,7 @@ class Guide(Case):
             tmux = self.open_console(self.environment(), "demo", "--event-every=0")
             # A move is planned differently before the CIB has been read, and a drain before each HAProxy has.
             tmux("resize-window", "-x", "120", "-y", "50")
-            self.see(tmux, "True", lambda screen: str(all(word in screen for word in ("● OK", "loss of any one", "haproxy ×3 live"))))
+            self.see(tmux, "True", lambda screen: str(all(word in screen for word in ("● OK", "loss of any one", " live  "))))
             tmux("resize-window", "-x", "80", "-y", "24")
             for keys, shown in re.findall(r"(?m)^> (.*)\n((?:(?!> ).*\n)*)", block):
                 if keys == "Enter" or len(keys) == 1:

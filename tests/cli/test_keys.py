@@ -21,7 +21,7 @@ LAB = os.path.join(SOURCE, "tests", "fixtures", "lab")
 sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
 
 import keys  # noqa: E402
-from tmux_console import Console  # noqa: E402
+from tmux_console import Console, live  # noqa: E402
 
 NODES = [f"{name}-{i}" for name in ("controller", "galera-bundle", "rabbitmq-bundle", "redis-bundle") for i in range(3)]
 
@@ -45,7 +45,7 @@ class Keys(unittest.TestCase):
             self.skipTest("Pacemaker's tools are not installed")
         console = self.open("demo", "--event-every=0", **more)
         console.see(r"OK  no problems")
-        console.see(r"pacemaker live")
+        console.see(live())
         keys.take(console, steps, ascii_only, DEADLINE)
 
     def test_each_key_does_what_the_help_says(self):
@@ -53,7 +53,7 @@ class Keys(unittest.TestCase):
 
     def test_a_merged_server_is_drained_in_every_haproxy(self):
         self.walk([
-            keys.step("1", r"(haproxy:controller-\d live.*){3}"),
+            keys.step("1", live()),
             keys.step("4", r"BACKEND +STATUS"),
             keys.step("+", r"├ controller-0"),
             keys.step("j", r"keystone_public/controller-0, sum of 3 instances"),

@@ -15,6 +15,7 @@ import overlap
 import sshd_case
 from cli_case import HOLTER, LONG_TIMEOUT, wait_until
 from login_case import ASKS, PASSWORD, PHRASE, SSH, THREE, LoginCase, await_end, find_holter
+from tmux_console import live
 
 
 class Login(LoginCase):
@@ -168,7 +169,7 @@ class Login(LoginCase):
         self.set_sudoers("ALL ALL = (ALL) NOPASSWD: ALL\n")
         hosts = "root@one,oper@two"
         console = self.terminal(hosts=hosts)
-        console.see("haproxy:one live .* haproxy:two live")
+        console.see(live())
         os.unlink("/run/second")
         self.disconnect()
         console.see(r"\? Not logged in to two, so its HAProxy is not monitored. Press r to log in.")
@@ -179,7 +180,7 @@ class Login(LoginCase):
         self.assertNotRegex(text, "Press|cannot log in")
         shutil.copy("/run/key", "/run/second")
         console.keys("r")
-        console.see("haproxy:two live", lost="logged in|WARNING")
+        console.see(live(), lost="logged in|WARNING")
 
     def test_status_has_one_cause_if_it_can_read_nothing(self):
         self.boot(ssh="IdentityFile /run/locked")

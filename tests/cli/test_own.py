@@ -36,7 +36,7 @@ class Own(Screen):
         terminal = test_console.Terminal("console", "--pacemaker=off", "--corosync=off", f"--haproxy=lb=unix:{self.lab}/haproxy.sock",
                                          self.configure(COMMAND.replace("{node}", "{proxy}")), env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"lb live")
+        terminal.wait_for(b"live")
         self.press(terminal, b"4", b"SERVERS")
         self.press(terminal, b"K", b"own-tool --on=", b"Type the name to confirm")
         self.press(terminal, b"look for service lb app\r", b"done", b"all is well")

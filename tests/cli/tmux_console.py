@@ -12,6 +12,8 @@ from cli_case import DEADLINE, SOURCE, wait_until
 sys.path.insert(0, os.path.join(SOURCE, "tests", "lab"))
 import console  # noqa: E402
 
+live = console.live
+
 
 class Console(console.Console):
     def poll(self):

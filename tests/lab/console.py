@@ -124,6 +124,12 @@ class Client:
         self.process.wait()
 
 
+def live(sources=None, via=None):
+    """A pattern for the title of a console whose sources are all live, or else for these `sources` in the line that lists them."""
+    title = r"^ holter .* live\b" if via is None else rf"^ holter .* live via {via}(  |$)"
+    return title if sources is None else f"{title}|{sources}"
+
+
 class Console:
     def __init__(self, folder, command, columns=120, lines=40):
         """folder: an empty one, for the socket of tmux and such."""

@@ -8,7 +8,7 @@ import time
 
 import keys
 from cases import Tests
-from console import WELL
+from console import WELL, live
 
 TESTS = test = Tests()
 
@@ -36,7 +36,7 @@ def console_is_told_of_a_change_and_does_not_wait_for_a_reading(lab):
 
 def shown_when_told(console, lab, node="node1"):
     """`node` is where its helpers are."""
-    console.see(rf"pacemaker ({node} )?live")
+    console.see(live(rf"Pacemaker ({node} )?live"))
     console.keys("2")
     for word in ("told-once", "told-twice"):
         lab.out("node1", "crm_attribute", "--node=node1", "--name=news", f"--update={word}")
@@ -61,7 +61,7 @@ def console_shows_a_killed_node_fenced_and_back(lab):
 
 def details(console, view, row):
     """Opens the page of a row of a view, and shows its beginning."""
-    console.see("pacemaker live")
+    console.see(live("Pacemaker live"))
     console.keys(view, "/", *row)
     console.see(f"^ ?/{row}")
     console.keys("Enter", "Enter")
@@ -198,7 +198,7 @@ def wall_shows_a_killed_node_and_recovers(lab):
 def console_answers_every_key(lab):
     with lab.console("node1", environment=[f"XDG_STATE_HOME={lab.empty_folder()}"]) as console:
         console.see(WELL)
-        console.see("pacemaker live")
+        console.see(live("Pacemaker live"))
         keys.take(console, keys.walk(("node1", "node2", "node3"), "database", "mail", applications=False))
     lab.wait("settled")
 
@@ -230,9 +230,9 @@ def console_keeps_and_marks_what_a_stopped_corosync_said(lab):
                 console.see(r"node2\b.*member")
             finally:
                 lab.do("service", "node1", "corosync", "continue")
-            console.see(r"corosync (live|polling)", 30)
+            console.see(live(r"corosync (live|polling)"), 30)
             # If the pause was too short for the tools to fail, the watcher returns after a minute.
-            console.see(r"corosync live", 90)
+            console.see(live(r"corosync live"), 90)
             console.keys("q")
             console.ended()
     finally:
@@ -249,16 +249,16 @@ def console_keeps_and_marks_what_a_stopped_corosync_said(lab):
 @test
 def console_follows_pacemaker_and_corosync_through_a_restart(lab):
     with lab.console("node1") as console:
-        console.see(r"pacemaker live.*corosync live.*haproxy.* live")
+        console.see(live())
         lab.do("service", "node1", "pacemaker", "stop")
         try:
-            console.see(r"pacemaker unreadable, data .* old")
+            console.see(r"Pacemaker unreadable, data .* old")
             lab.do("service", "node1", "corosync", "stop")
             console.see(r"corosync unreadable")
         finally:
             lab.do("service", "node1", "corosync", "start")
             lab.do("service", "node1", "pacemaker", "start")
-        console.see(r"pacemaker live.*corosync live.*haproxy.* live", 60)
+        console.see(live(), 60)
         console.keys("2")
         console.see(r"node1\b.*online.*member", 60)
     lab.wait("settled")
@@ -267,11 +267,11 @@ def console_follows_pacemaker_and_corosync_through_a_restart(lab):
 @test
 def console_follows_a_haproxy_that_dies_and_is_recovered(lab):
     with lab.console("node1", "--interval=1s") as console:
-        console.see(r"haproxy.* live")
+        console.see(live(r"HAProxy on .* live"))
         (old,) = lab.haproxies("node1")
         lab.out("node1", "kill", "-KILL", old)
-        console.see(r"haproxy.* (stale|unreadable)")
-        console.see(r"haproxy.* live")
+        console.see(r"HAProxy on .* (stale|unreadable)")
+        console.see(live(r"HAProxy on .* live"))
         console.see(r"haproxy.*monitor|monitor.*haproxy")
         lab.out("node1", "crm_resource", "--cleanup")
         console.see(WELL)

@@ -10,7 +10,7 @@ import time
 
 import acts
 from cases import LONG_TIMEOUT, Tests
-from console import PATIENCE, Console, until
+from console import PATIENCE, Console, live, until
 
 TESTS = test = Tests()
 FIRST, MIDDLE, LAST = "node3,node1,node2", "node1,node3,node2", "node1,node2,node3"
@@ -211,7 +211,7 @@ def the_console_and_do_act_while_a_node_is_powered_off(lab):
     operator = Operator(lab, FIRST, LONG_TIMEOUT)
     lab.forget_failures()
     with operator.terminal("console", lines=100) as console:
-        console.see(r"pacemaker.*node3.* (live|polling)")
+        console.see(live(r"Pacemaker.*node3.* (live|polling)", via="node3"))
         with powered_off(lab):
             move_clean_up_and_stand_by(lab, lambda line, name: operator.run(f"do {line} --yes={name}", 0, UNREAD, VERIFIED))
             console.see("2/3 online")

@@ -8,7 +8,7 @@ import re
 import signal
 
 from cases import Tests
-from console import until
+from console import live, until
 
 TESTS = test = Tests()
 
@@ -65,9 +65,9 @@ def snapshot_says_that_crm_mon_does_not_work(lab):
 def console_says_that_crm_mon_does_not_work(lab):
     for script, words in BAD.values():
         with lab.console("node1", environment=[crm_mon_replaced(lab, script)]) as console:
-            console.see(f"(pacemaker unreadable|cannot read [Pp]acemaker).*: .*({words})", 60)
+            console.see(f"(Pacemaker unreadable|cannot read [Pp]acemaker).*: .*({words})", 60)
             console.see("corosync live")
-            console.see("haproxy.* live")
+            console.see("HAProxy on .* live")
 
 
 @test
@@ -79,31 +79,31 @@ def console_keeps_what_it_has_when_crm_mon_begins_to_hang(lab):
         console.see(r"node2\b.*online")
         with open(flag, "w"):
             pass
-        console.see(r"pacemaker (stale|unreadable)", 40)
+        console.see(r"Pacemaker (stale|unreadable)", 40)
         console.see(r"node2\b.*online")
         os.unlink(flag)
-        console.see(r"pacemaker live", 60)
+        console.see(live(r"Pacemaker live"), 60)
 
 
 @test
 def console_polls_while_its_helper_hangs_or_is_gone(lab):
     with lab.console("node1") as console:
-        console.see("pacemaker live")
+        console.see(live("Pacemaker live"))
         helper = next(pid for pid, name in lab.ours("node1") if name == "holter-cib-watch")
         assert lab.out("node1", "pgrep", "--uid=hacluster", "holter-cib"), "root parses the CIB"
         os.kill(helper, signal.SIGSTOP)
         try:
-            console.see("pacemaker polling", 40)
+            console.see("Pacemaker polling", 40)
             console.keys("2")
             lab.out("node1", "crm_attribute", "--node=node1", "--name=news", "--update=untold")
             console.see("news.*untold")
         finally:
             os.kill(helper, signal.SIGCONT)
             lab.out("node1", "crm_attribute", "--node=node1", "--name=news", "--delete")
-        console.see("pacemaker live")
+        console.see(live("Pacemaker live"))
         os.kill(helper, signal.SIGKILL)
-        console.see("pacemaker polling")
-        console.see("pacemaker live")
+        console.see("Pacemaker polling")
+        console.see(live("Pacemaker live"))
 
 
 # --- nothing stays ---------------------------------------------------------------------------------------------------

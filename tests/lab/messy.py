@@ -20,7 +20,7 @@ import time
 from dataclasses import dataclass
 
 from cases import LONG_TIMEOUT, Skip, Tests
-from console import Console, Timeout, until
+from console import Console, Timeout, live, until
 from jobs import NODES
 from outages import ADDRESS, a_node_dies, remains
 from past import ENDING
@@ -136,7 +136,7 @@ class Shift:
     @contextlib.contextmanager
     def console(self):
         with contextlib.closing(Console(self.lab.empty_folder(), self.command(), columns=320, lines=50)) as console:
-            console.see("pacemaker .*live")
+            console.see(live("Pacemaker .*live"))
             console.keys("1")
             console.see(r"wiki-group \(")
             yield console
@@ -231,7 +231,7 @@ def look_back(shift, began, seen):
             console.see(r"WAS [A-Z]+|UNKNOWN", 30, lost="WAS READING")
         shift.save("replay", console.written())
         console.keys("Escape")
-        console.see("pacemaker .*live")
+        console.see(live("Pacemaker .*live"))
     for name in ("incident", "report", "handover"):
         shift.ask(f"{name}.json", name, since, "--format=json")
     for incident in json.loads(pathlib.Path(f"{shift.folder}/incident.json").read_text())["incidents"]:

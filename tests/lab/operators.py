@@ -9,7 +9,7 @@ import subprocess
 
 from acts import Actor, held, restored, slow_resource
 from cases import LONG_TIMEOUT, Tests
-from console import Console, until
+from console import Console, live, until
 from jobs import NODES, PATCH, Leader
 
 TESTS = test = Tests()
@@ -226,7 +226,7 @@ def operators_see_each_others_actions(lab):
     news = "crm_attribute --node=node1 --name=news --delete"
     with restored(lab, standby, news, "crm_resource --clear --resource=web"), slow_resource(lab) as gate:
         with lab.console("node2", environment=bob, columns=160) as console:
-            console.see("pacemaker live")
+            console.see(live("Pacemaker live"))
             there = next(node for node in NODES if node != lab.running("slow")[0][0])
             with held(gate):
                 move = ada.start("move", "slow", there, "--yes=slow")
@@ -271,7 +271,7 @@ def an_action_owns_what_it_leaves_behind(lab):
     meta = "crm_resource --resource=batch --meta"
     lifted = [f"{meta} --delete-parameter={name}" for name in ("maintenance", "is-managed")]
     with restored(lab, *lifted, "crm_resource --clear --resource=batch"), lab.console("node2", environment=bob, columns=160) as console:
-        console.see("pacemaker live")
+        console.see(live("Pacemaker live"))
         ada.do("ban", "batch", idle, "--lifetime=2h", "--reason=new disk", "--yes=batch")
         ban = rf'by +ada with holter: ban batch {idle}.*\("new disk"\)'
         console.see(ban, lost="leftover|in progress|if unintended")

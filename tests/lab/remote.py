@@ -11,7 +11,7 @@ import time
 
 import acts
 from cases import LONG_TIMEOUT, Tests
-from console import Console, until
+from console import Console, live, until
 from consoles import shown_when_told
 
 TESTS = test = Tests()
@@ -76,7 +76,7 @@ def state(cluster, name):
 @test
 def over_ssh_one_connection_serves_all_and_nothing_stays(lab):
     with console(lab, *sources("node1"), f"--haproxy=ssh:node1:{SOCKET}") as shown:
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live.*HAProxy on .* live"))
         # The day before is read by a process of its own, whose connection ends with it.
         until("one connection to be left", 60, lambda: len([words for _, words in at_jump(lab) if "-M" in words]) == 1)
         until("one sent reader to be left", 60, lambda: [name for _, name in lab.ours("node1")].count("holter-session") == 1)
@@ -152,7 +152,7 @@ def over_ssh_the_sent_reader_reports_changes(lab):
 @test
 def over_ssh_nothing_stays_when_the_console_is_killed(lab):
     with console(lab, *sources("node1"), f"--haproxy=ssh:node1:{SOCKET}") as shown:
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live.*HAProxy on .* live"))
         master = next(words for _, words in at_jump(lab) if "-M" in words)
         folder = os.path.dirname(master[master.index("-S") + 1])
         for pid, words in at_jump(lab):
@@ -170,9 +170,9 @@ def over_ssh_the_next_host_is_asked_when_one_is_lost(lab):
     lab.do("fencing", "hold")
     try:
         with console(lab, *sources("node3", "node2"), left=("node1", "node2")) as shown:
-            shown.see(r"pacemaker.*node3.* (live|polling).*corosync.*node3.* live")
+            shown.see(live(r"Pacemaker.*node3.* (live|polling).*corosync.*node3.* live", via="node3"))
             lab.do("kill", "node3")
-            shown.see(r"pacemaker.*node2.* (live|polling).*corosync.*node2.* live", 60)
+            shown.see(live(r"Pacemaker.*node2.* (live|polling).*corosync.*node2.* live", via="node2"), 60)
             shown.keys("2")
             shown.see(r"(?i)node3\b.*unclean")
         _, cluster = lab.snapshot("jump", *sources("node3", "node2"))
@@ -185,25 +185,25 @@ def over_ssh_the_next_host_is_asked_when_one_is_lost(lab):
 
 def cut_and_restore(lab, option, noticed, seconds):
     with console(lab, *sources("node3"), option) as shown:
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live")
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live"))
         lab.do("link", "node3", "0", "down")
         try:
             shown.see(noticed, seconds)
         finally:
             lab.do("link", "node3", "0", "up")
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live", 90)
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live"), 90)
     lab.wait("link node3 0 up", "settled")
 
 
 @test
 def over_ssh_a_cut_link_is_stale_in_time_and_comes_back(lab):
-    cut_and_restore(lab, "--send-reader=no", r"pacemaker.* (stale|unreadable)", 15)
+    cut_and_restore(lab, "--send-reader=no", r"Pacemaker.* (stale|unreadable)", 15)
 
 
 @test
 def over_ssh_a_cut_link_silences_the_sent_reader_until_it_comes_back(lab):
     """That takes three heartbeats of 5s, unless a query that is under way times out first."""
-    cut_and_restore(lab, "--send-reader=yes", r"pacemaker node3 (stale|unreadable)", 20)
+    cut_and_restore(lab, "--send-reader=yes", r"Pacemaker node3 (stale|unreadable)", 20)
 
 
 @test
@@ -212,7 +212,7 @@ def over_ssh_a_killed_connection_is_made_again(lab):
     def masters():
         return [pid for pid, words in at_jump(lab) if "-M" in words]
     with console(lab, *sources("node1")) as shown:
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live")
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live"))
         until("one connection to be left", 60, lambda: len(masters()) == 1)
         killed = masters()
         os.kill(killed[0], signal.SIGKILL)
@@ -267,7 +267,7 @@ def over_ssh_hostile_names_are_one_word(lab):
             f' haproxy = {{ "lb=ssh:node1:{quoted["folder"]}/s.sock" }}\n}}\n'
         )
     with console(lab, f"--config={configuration}", LONG_TIMEOUT) as shown:
-        shown.see(r"pacemaker.* (live|polling).*corosync.* live.*haproxy.* live")
+        shown.see(live(r"Pacemaker.* (live|polling).*corosync.* live.*HAProxy on .* live"))
         until("the helper to run", 90, lambda: any(name == "holter-corosync-watch" for _, name in lab.ours("node1")))
     assert lab.run("node1", "ls", "/root/spoilt").returncode != 0
 

@@ -128,7 +128,7 @@ def nothing_runs_in_a_twin_cluster(lab):
                 console.see(r"host node1 is running Pacemaker in another")
                 jump.run("do", "pacemaker-stop", "node2", "--yes=node2", OWN)
                 console.keys("1")
-                console.see(r"pacemaker prod2 unreadable", 60)
+                console.see(r"Pacemaker prod2 unreadable", 60)
                 console.see(r"cannot read Pacemaker .*prod2.*host node1")
             assert not runs_pacemaker(lab) and runs_pacemaker(twin)
             lab.wait("stable")

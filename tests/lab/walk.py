@@ -13,7 +13,7 @@ import time
 
 import readings
 from cases import LONG_TIMEOUT
-from console import WELL, Timeout, until
+from console import WELL, Timeout, live, until
 
 SITUATIONS = []
 
@@ -413,7 +413,7 @@ def walk_a_helper_hangs(walk, lab, cause):
     (helper,) = [pid for pid, name in lab.ours("node1") if name == "holter-corosync-watch"]
     os.kill(helper, signal.SIGSTOP)
     walk.console.see("corosync polling", LATE_SECONDS)
-    walk.console.see("corosync live", 90)
+    walk.console.see(live("corosync live"), 90)
 
 
 def fencing_off(lab, cause):

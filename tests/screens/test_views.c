@@ -224,12 +224,26 @@ static void old_data_is_dim_and_has_its_age(void **state)
 	screen_show(f->screen, "nodes");
 	assert_int_equal(shown_role(f, "ctl1", "PACEMAKER"), ROLE_DIM);
 	assert_true(shown_has(f, 5, " stale 42s"));
-	assert_true(shown_has(f, 38,
-			      "▲ pacemaker stale 42s  ● corosync live  ✗ haproxy:ctl1 unreadable"));
+	assert_true(shown_has(
+		f, 38, "▲ Pacemaker stale 42s  ● corosync live  ✗ HAProxy on ctl1 unreadable"));
 	stage(f, scene_lost, 80, 24);
 	assert_true(shown_has(f, 2, "✗ CRITICAL  holter cannot reach the cluster"));
 	assert_true(shown_has(f, LINE_ANY,
 			      "HOLTER CANNOT READ ANY SOURCE: all data shown may be stale"));
+}
+
+static void live_sources_are_one_word_in_the_title(void **state)
+{
+	struct shown *f = *state;
+	stage(f, scene_healthy, 120, 40);
+	assert_true(shown_has(f, 0, " live  "));
+	assert_false(shown_has(f, LINE_ANY, "corosync live"));
+	f->w.world.is_held = true;
+	assert_false(shown_has(f, 0, " live"));
+	f->w.world.is_held = false;
+	stage(f, scene_unread, 120, 40);
+	assert_false(shown_has(f, 0, " live"));
+	assert_true(shown_has(f, 38, "corosync live"));
 }
 
 static int count_lines(struct shown *f, int height, const char *text)
@@ -262,7 +276,7 @@ static void an_unreadable_source_is_a_problem_without_a_banner(void **state)
 	stage(f, scene_unread, 120, 40);
 	assert_true(shown_has(f, 2, "▲ WARNING  holter cannot read HAProxy on ctl1"));
 	assert_false(shown_has(f, 3, "cannot read"));
-	assert_int_equal(count_lines(f, 40, "cannot read HAProxy on ctl1"), 0);
+	assert_int_equal(count_lines(f, 40, "cannot read HAProxy on ctl1"), 2);
 	assert_true(shown_has(f, LINE_ANY, "No route to host"));
 	assert_false(shown_has(f, LINE_ANY, "to log in"));
 }
@@ -465,6 +479,7 @@ int main(void)
 		CASE(the_other_side_of_a_view),
 		CASE(recent_changes_are_marked),
 		CASE(old_data_is_dim_and_has_its_age),
+		CASE(live_sources_are_one_word_in_the_title),
 		CASE(a_lost_login_is_one_line_and_no_problem),
 		CASE(an_unreadable_source_is_a_problem_without_a_banner),
 		CASE(without_any_data_there_is_one_cause_and_one_fix),

@@ -5,6 +5,7 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
+#include "model/liveness.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/cell.h"
@@ -59,11 +60,9 @@ CELL(get_kind)
 CELL(get_age)
 {
 	const struct fetch_status *status = &source_at(wc, row)->status;
-	int64_t age = fetch_age_ms(status, now_ms);
-	if (status->state == FETCH_OK && status->interval_ms > 0 && age >= 0 &&
-	    age <= 2 * status->interval_ms)
+	if (liveness_is_timely(status, now_ms))
 		return cell_text(status->polled[0] != '\0' ? "polling" : "live");
-	return cell_number(FIELD_DURATION, age);
+	return cell_number(FIELD_DURATION, fetch_age_ms(status, now_ms));
 }
 
 /* Rounded up: single milliseconds differ from reading to reading and say nothing. */

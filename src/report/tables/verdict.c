@@ -22,13 +22,13 @@
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
+#include "model/liveness.h"
 #include "model/problem.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/words.h"
 
-#define LIVE_SLACK_MS 2000 /* a reading takes its time, and so does a frame */
-#define STALE_FACTOR  3
+#define STALE_FACTOR 3
 #define WESTMOST_MS \
 	(CLOCK_DAY_MS / 2) /* a time without a zone is at most this much later than in UTC */
 #define HOST_COLUMNS 20
@@ -39,7 +39,7 @@
 static bool is_overdue(const struct fetch_status *status, int64_t age_ms)
 {
 	return status->state == FETCH_OK && status->interval_ms > 0 &&
-	       age_ms > STALE_FACTOR * status->interval_ms + LIVE_SLACK_MS;
+	       age_ms > STALE_FACTOR * status->interval_ms + LIVENESS_SLACK_MS;
 }
 
 enum mark source_mark(const struct snapshot_source *source, int64_t now_ms)
@@ -98,8 +98,7 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 			snprintf(out, size, "age unknown");
 		else if (is_overdue(status, age_ms))
 			snprintf(out, size, "stale %s", age);
-		else if (status->interval_ms > 0 &&
-			 age_ms <= 2 * status->interval_ms + LIVE_SLACK_MS)
+		else if (liveness_is_timely(status, now_ms))
 			snprintf(out, size, status->polled[0] != '\0' ? "polling" : "live");
 		else
 			snprintf(out, size, "%s old", age);
