@@ -9,6 +9,8 @@
 #include "base/mem.h"
 #include "base/text.h"
 #include "model/node_names.h"
+#include "views/help.h"
+#include "views/list.h"
 
 static size_t current_view(const struct screen *screen)
 {
@@ -96,6 +98,8 @@ static void screen_go(struct screen *screen, size_t view, const struct subject *
 static void go_to_view(struct screen *screen, size_t view)
 {
 	const struct subject everything = { .kind = SUBJECT_NONE };
+	if (views[view] == &help_view && screen_view(screen) != &help_view)
+		help_open_from(screen->states[view], screen_view(screen));
 	screen_go(screen, view, &everything);
 }
 

@@ -233,8 +233,6 @@ void help_grid_add(struct page *page, const struct world *world)
 	for (size_t row = 0; help_grid_add_line(page, &grid, row, gap); row++)
 		continue;
 	page_cut(page, false);
-	page_addf(page, ROLE_DIM, MARGIN, "%sScroll down for details.",
-		  world->read_only ? "Read-only: cluster actions are disabled. " : "");
 	for (size_t i = 0; i < HELP_SECTION_COUNT; i++)
 		vec_done(&grid.sections[i]);
 	arena_free(grid.arena);

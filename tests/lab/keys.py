@@ -26,7 +26,7 @@ UNKNOWN = "does nothing here"
 APPLICATIONS = r"APPLICATION, NODE"
 GRID = r"^ +\d+/\d+ online "  # the corner of the overview's grid
 SERVICES = r"SERVICE +STATE|No known services"
-HELP = r"^ +Common +Views"  # the first line of the help
+HELP = r"^ +. OK +. in progress"  # the first line of the help
 
 # How a terminal without more than ASCII shows what the patterns have of signs.
 ASCII = str.maketrans({"↑": r"\^", "↓": "v", "▸": ">", "├": r"\|", "│": r"\|", "─": "-", "·": "-", "…": "~"})

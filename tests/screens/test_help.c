@@ -48,6 +48,20 @@ static void the_whole_grid_fits_80x24_and_the_explanations_follow(void **state)
 	assert_true(shown_has(f, LINE_ANY, binding_row(BINDING_QUIT)->help));
 }
 
+static void it_begins_with_the_symbols_and_the_keys_of_the_last_view(void **state)
+{
+	struct shown *f = *state;
+	screen_show(f->screen, "overview");
+	open_help(f, 80, 24);
+	assert_true(shown_has(f, 3, "▲ warning  ✗ critical"));
+	assert_true(shown_has(f, 4, "Overview keys:  j next row  + expand"));
+	shown_press(f, "PgDn");
+	screen_show(f->screen, "haproxy");
+	open_help(f, 80, 24);
+	assert_true(shown_has(f, 4, "HAProxy keys:"));
+	assert_false(shown_has(f, LINE_ANY, "Overview keys"));
+}
+
 static void a_read_only_console_offers_no_actions(void **state)
 {
 	static const enum binding refused[] = { BINDING_MENU, BINDING_NEXT_STEP, BINDING_UNDO };
@@ -86,6 +100,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		CASE(the_essential_keys_are_on_the_first_screen),
 		CASE(the_whole_grid_fits_80x24_and_the_explanations_follow),
+		CASE(it_begins_with_the_symbols_and_the_keys_of_the_last_view),
 		CASE(a_read_only_console_offers_no_actions),
 		CASE(the_grid_shows_the_configured_keys),
 	};
