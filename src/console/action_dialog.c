@@ -17,13 +17,16 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/short_names.h"
 #include "base/text.h"
 #include "console/display/display.h"
 #include "console/screen_box.h"
 #include "console/screen_state.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
+#include "model/node_names.h"
 #include "ui/page.h"
+#include "views/table_pane.h"
 
 bool action_dialog_is_forbidden(const struct console_actions *act, const struct world *world)
 {
@@ -105,10 +108,22 @@ static bool action_dialog_is_named(const void *task, const char *typed)
 	return task_is_named(task, typed);
 }
 
+/* A text of the plan, with the nodes' short names. */
+static const char *action_dialog_shorten(const struct act_dialog *d, const char *text)
+{
+	const struct world_cluster wc = engine_world(d->task->options.engine);
+	node_names_begin(&wc, 1);
+	text = arena_strdup(d->task->plan->arena, short_names_in(text));
+	short_names_end();
+	return text;
+}
+
 static void action_dialog_add_name(const struct act_dialog *d)
 {
 	struct dialog *dialog = &d->layer->dialog;
-	action_dialog_add_word(d, "Type the name to confirm", d->task->plan->target);
+	const char *name = action_dialog_shorten(d, d->task->plan->target);
+	action_dialog_add_word(d, "Type the name to confirm",
+			       task_is_named(d->task, name) ? name : d->task->plan->target);
 	dialog->words[dialog->word_count - 1].is_synonym = action_dialog_is_named;
 	dialog->words[dialog->word_count - 1].user = d->task;
 }
@@ -134,7 +149,7 @@ static bool action_dialog_can_be_done(struct act_dialog *d)
 static const char *action_dialog_own_title(const struct act_dialog *d)
 {
 	return action_dialog_title(d->task->plan->arena, d->several ? d->task->cluster : NULL,
-				   d->task->plan->summary);
+				   action_dialog_shorten(d, d->task->plan->summary));
 }
 
 /* Whether the action has left a constraint, as planned or because removing it would have moved something. */
@@ -252,8 +267,13 @@ static void action_dialog_arrange(struct act_dialog *d)
 static void action_dialog_on_stage(void *user)
 {
 	struct act_dialog *d = user;
-	if (d->task->stage == TASK_RUNNING)
+	if (d->task->stage == TASK_RUNNING) {
+		struct table_pane *pane = screen_pane(d->act->screen);
 		d->act->running = d;
+		/* Forgotten marks would be the targets of the next action. */
+		if (pane != NULL)
+			table_rows_unmark_all(&pane->rows);
+	}
 	action_dialog_arrange(d);
 	display_redraw(d->act->display);
 }
@@ -418,7 +438,8 @@ static void action_dialog_closed(void *user)
 	if (given_up)
 		action_dialog_dismiss_changes(d);
 	if (given_up && !d->task->plan->supposed && action_dialog_can_be_done(d))
-		screen_message(d->act->screen, "%s: canceled", d->task->plan->summary);
+		screen_message(d->act->screen, "%s: canceled",
+			       action_dialog_shorten(d, d->task->plan->summary));
 	if (d->task->stage != TASK_RUNNING)
 		action_dialog_free(d);
 }

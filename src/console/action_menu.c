@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include "base/short_names.h"
 #include "console/action_dialog.h"
 
 #include <ctype.h>
@@ -21,6 +22,7 @@
 #include "console/screen_state.h"
 #include "console/user_commands.h"
 #include "model/loss.h"
+#include "model/node_names.h"
 #include "model/tri.h"
 #include "report/tables/cell.h"
 #include "report/tables/copies.h"
@@ -554,13 +556,16 @@ void act_menu(struct console_actions *act, const struct world *world,
 		offer_pages(choices);
 	if (count > 1)
 		snprintf(title, sizeof(title), "%zu marked: %ss", count,
-			 subject_word(subject->kind));
+			 subject->kind == SUBJECT_PROXY ? "HAProxy row"
+							: subject_word(subject->kind));
 	else
 		subject_text(subject, title, sizeof(title));
 	if (count == 1 && subject->is_merged)
 		cell_append(title, sizeof(title), " ", "in all instances");
-	choices->title = xstrdup(
-		action_dialog_title(choices->arena, action_dialog_cluster_name(world), title));
+	node_names_begin(wc, 1);
+	choices->title = xstrdup(action_dialog_title(
+		choices->arena, action_dialog_cluster_name(world), short_names_in(title)));
+	short_names_end();
 	if (choices->entries.count == 0) {
 		bool told = choices->refusal.text[0] != '\0';
 		screen_message(act->screen, "no actions available for %s%s%s", choices->title,

@@ -228,6 +228,13 @@ static const char *action_page_step(const struct action_run *run, const struct s
 	return plan_step_text(step, out, size);
 }
 
+/* Shows the nodes' short names until short_names_end(). */
+static void action_page_begin_names(const struct act_dialog *d)
+{
+	const struct world_cluster wc = engine_world(d->task->options.engine);
+	node_names_begin(&wc, 1);
+}
+
 /* Writes the steps with a mark each: done, running, to come. */
 static void action_page_checklist(const struct act_dialog *d, struct page *page, bool ascii)
 {
@@ -269,12 +276,16 @@ static void action_page_progress(const struct act_dialog *d, struct page *page, 
 	const struct slice progress = slice_of_bytes(&d->progress);
 	LINES_FOREACH (message, progress)
 		snprintf(line, sizeof(line), "%.*s", (int)message.len, message.s);
+	action_page_begin_names(d);
+	/* A failure can quote a command. */
 	if (d->outcome != NULL)
-		page_add(page, d->good ? ROLE_OK : ROLE_CRITICAL_TEXT, 0, d->outcome);
+		page_add(page, d->good ? ROLE_OK : ROLE_CRITICAL_TEXT, 0,
+			 d->good ? d->outcome : short_names_keep(d->outcome));
 	else
 		page_add(page, ROLE_STRONG, 0, line);
 	page_gap(page);
 	action_page_checklist(d, page, ascii);
+	short_names_end();
 	if (!plan_step(d->task->plan, 0)->shows_output || progress.len == 0)
 		return;
 	page_gap(page);
@@ -293,20 +304,18 @@ static void action_page_plan(const struct act_dialog *d, struct page *page, bool
 	const struct preview *preview = d->task->preview;
 	const struct action_line *items = lines->items;
 	d->layer->dialog.folds = lines->count > 0 && items[lines->count - 1].part == ACTION_REST;
-	/* Only the effects have short names: what follows them can have commands. */
-	const struct world_cluster wc = engine_world(d->task->options.engine);
-	node_names_begin(&wc, 1);
+	action_page_begin_names(d);
 	action_page_lines(lines, ACTION_VERDICT, ACTION_VERDICT, page);
 	if (d->layer->dialog.whole)
 		action_page_lines(lines, ACTION_SERVICES, ACTION_SERVICES, page);
 	if (preview != NULL)
 		action_bars_write(&preview->forecast, d->layer->dialog.whole, page);
-	short_names_end();
 	if (preview != NULL && preview->forecast.count > 0 &&
 	    action_risk(d->task->plan, preview) != RISK_DATA)
 		action_page_quiet_warnings(lines, page, ascii);
 	else
 		action_page_lines(lines, ACTION_WARNINGS, ACTION_WARNINGS, page);
+	short_names_end(); /* what follows can have commands */
 	action_page_lines(lines, ACTION_ADVICE, ACTION_ADVICE, page);
 	d->layer->dialog.second = page->count;
 	if (d->layer->dialog.whole) {

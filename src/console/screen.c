@@ -384,7 +384,7 @@ const struct surface *screen_draw(struct screen *screen, const struct world *wor
 	const bool has_body = body.width > 0 && body.height > 0;
 	if (has_body)
 		screen_view(screen)->draw(world, screen_state(screen), &screen->surface, body);
-	/* Dialogs and prompts show what is typed and run, so they have the real names. */
+	/* Dialogs and prompts show what is typed and run, so they shorten names themselves. */
 	short_names_end();
 	if (has_body) {
 		for (size_t i = 0; i < screen->layers.count; i++)
