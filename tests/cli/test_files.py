@@ -60,7 +60,7 @@ class States(Files):
         for host in "abc":
             os.mkdir(os.path.join(self.folder.name, host))
         done = run("status", *(self.write(f"{host}/stats", CSV) for host in "abc"))
-        self.assertRegex(done.stdout, "(?s)haproxy:stats .*haproxy:stats#2 .*haproxy:stats#3 ")
+        self.assertRegex(done.stdout, "(?s)HAProxy on stats .*HAProxy on stats#2 .*HAProxy on stats#3 ")
 
     def test_clusters_are_not_mixed(self):
         for text in STATUS, CIB:

@@ -66,7 +66,7 @@ class Keys(unittest.TestCase):
         for term, has_mouse, function in (("xterm-256color", True, "F2"), ("screen-256color", True, "F2"),
                                           ("linux", False, "F9"), ("vt100", False, "F2")):
             with self.subTest(term=term):
-                self.walk(keys.walk(NODES, "galera", "rabbitmq", has_mouse, function, page=9), term == "linux",
+                self.walk(keys.walk(NODES, "galera", "rabbitmq", has_mouse, function, page=10), term == "linux",
                           term=term, columns=80, lines=24)
 
     def test_no_key_is_left_out(self):

@@ -53,6 +53,12 @@ class Rehearsal(Rehearsing):
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
 
+    def what_if_node1_fails(self, terminal):
+        """The dialog just fits, so it is folded while a slow source has its line."""
+        self.press(terminal, b"w", b"what if node1 fails", b"The cluster would recover", b"Simulate it")
+        terminal.type(b"+")
+        terminal.read_until(lambda _: "mail moves from node1" in terminal.screen())
+
     def let_happen(self, terminal):
         """What the open dialog is about; and closes it."""
         self.press(terminal, b"\t\r", b"done and verified")
@@ -60,8 +66,7 @@ class Rehearsal(Rehearsing):
 
     def test_what_if_is_shown_and_can_be_let_happen(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 fails", b"show all steps", b"Simulate it")
-        self.press(terminal, b"+", b"mail moves from node1")
+        self.what_if_node1_fails(terminal)
         self.let_happen(terminal)
         self.press(terminal, b"w", b"what if node1 comes back", b"starts on node1")
         self.let_happen(terminal)
@@ -103,8 +108,7 @@ class Rehearsal(Rehearsing):
 
     def test_without_a_majority_nothing_goes_on(self):
         terminal = self.open(self.CIB)
-        self.press(terminal, b"w", b"what if node1 fails", b"show all steps", b"Simulate it")
-        self.press(terminal, b"+", b"mail moves from node1")
+        self.what_if_node1_fails(terminal)
         self.let_happen(terminal)
         self.press(terminal, b"jw", b"what if node2 fails", b"the cluster loses quorum", b"show all steps")
         self.press(terminal, b"+", b"stops on node3 (no quorum)")
@@ -112,6 +116,27 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"w", b"what if node2 comes back", b"starts on node3")
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)
+
+    def test_a_dialog_has_the_short_name_and_its_commands_the_real_one(self):
+        path = os.path.join(self.folder, "long.xml")
+        with open(self.CIB, encoding="utf-8") as cib, open(path, "w", encoding="utf-8") as long:
+            long.write(re.sub(r"\b(node\d)(?=[\" ,])", r"\1.dc.example.com", cib.read()))
+        terminal = self.open(path)
+        self.preview(terminal, b":standby node1\r", b"put node1 in standby?", b"Type the name to confirm: node1")
+        self.assertNotIn("example.com", terminal.screen())
+        self.press(terminal, b"+", b"crm_attribute")
+        self.assertIn("--node=node1.dc.example.com", terminal.screen())
+        self.press(terminal, b"node1\t\t\r", b"done and verified")
+        self.assertNotRegex(terminal.screen(), "│.*example.com")
+
+    def test_marks_end_with_their_action(self):
+        terminal = self.open(self.CIB)
+        self.press(terminal, b" a", b"evacuate")
+        self.preview(terminal, b"s", b"Type the name")
+        self.press(terminal, b"\x1b", b"canceled")
+        self.assertIn("1 marked", terminal.screen())
+        self.standby(terminal)
+        self.assertNotIn("marked", terminal.screen())
 
     def test_a_failure_is_let_happen_and_cleaned_up(self):
         terminal = self.open(self.CIB)
@@ -139,7 +164,7 @@ class Rehearsal(Rehearsing):
     def test_a_small_preview_gives_up_its_empty_lines_for_the_advice(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
+        terminal.wait_for(b"controller-0", b"loss of any one")
         terminal.resize(80, 24)
         self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
@@ -153,7 +178,7 @@ class Rehearsal(Rehearsing):
     def test_a_preview_offers_what_interrupts_less(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
+        terminal.wait_for(b"controller-0", b"loss of any one")
         self.press(terminal, b":standby controller-0\r", b"[ Evacuate instead: drain, then standby ]", b"(to HAProxy)", b"glance_api and 7 more")
         self.press(terminal, b"\x1b[Z\r", b"show all steps", b"Type the name")
         self.press(terminal, b"+", b"drain servers in HAProxy controller-0")
@@ -161,14 +186,14 @@ class Rehearsal(Rehearsing):
     def test_what_the_demo_cannot_do_is_not_asked_about(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
+        terminal.wait_for(b"controller-0", b"loss of any one")
         self.press(terminal, b":fence --off controller-0\r", b"the demo cannot power the node back on", b"Close")
         self.assertNotIn(b"Type the name", terminal.drawn())
 
     def test_what_was_stopped_is_taken_back_as_far_as_it_was_done(self):
         terminal = test_console.Terminal("demo", "--event-every=0", env=self.environment)
         self.addCleanup(terminal.close)
-        terminal.wait_for(b"controller-0", b"um-policy", b"loss of any one")
+        terminal.wait_for(b"controller-0", b"loss of any one")
         self.press(terminal, b":evacuate controller-0\r", b"Type the name")
         self.press(terminal, b"controller-0\r", b"Stop before the next")
         # The button already works before step 1 begins, when there is nothing to undo.
@@ -226,7 +251,7 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b"a", b"holter is in read-only mode")
         self.press(terminal, b":standby node1\r", b"holter is in read-only mode")
         self.press(terminal, b"\x1b", b"hat if")
-        self.press(terminal, b"w", b"what if node1 fails", b"show all steps")
+        self.press(terminal, b"w", b"what if node1 fails", b"The cluster would recover")
         self.assertNotIn(b"Simulate it", terminal.drawn())
         terminal.type(b"\rq")
         self.assertEqual(terminal.end(), 0)

@@ -283,13 +283,13 @@ class Recording(unittest.TestCase):
         shown = self.show(*records)
         self.assertIn("20:28:50 UTC", shown)
         self.assertRegex(shown, r"backend web is down.*\(for 2m")
-        self.assertRegex(shown, r"haproxy:lb ok +0s")
+        self.assertRegex(shown, r"HAProxy on lb ok +0s")
         self.assertRegex(self.show(*records, at="20:27:30"), r"backend web is down.*\(for 40s")
 
     def test_who_did_not_answer(self):
         records = (6, 40, 1, b"No route to host"), (4, 60, 0, b""), (9, 100, 0, b"terminated")
-        self.assertRegex(self.show(*records), r"haproxy:lb failed +1m.*\n +No route to host")
-        self.assertRegex(self.show(*records, at="20:27:10"), r"haproxy:lb ok")
+        self.assertRegex(self.show(*records), r"HAProxy on lb failed +1m.*\n +No route to host")
+        self.assertRegex(self.show(*records, at="20:27:10"), r"HAProxy on lb ok")
 
 
 class Typed(Past):

@@ -222,7 +222,7 @@ class Host(SshdCase):
             old, first = first, self.haproxy(lines, port=port)
             self.stop(old)
             await_state({"haproxy:localhost": "ok"}, f"web{port}")
-        self.assertRegex(cli_case.run("replay", f"{recordings}/local").stdout, "haproxy:localhost-b +off")
+        self.assertRegex(cli_case.run("replay", f"{recordings}/local").stdout, "HAProxy on localhost-b +off")
         self.stop(first)
         await_state({"haproxy:localhost": "failed"}, "HAProxy is not running")
         first = self.haproxy("")

@@ -153,7 +153,7 @@ class Undo(Screen):
         before = self.journal()
         self.press(terminal, b"\t\r", b"Type the name")
         # What the dialog stood upon.
-        self.press(terminal, b"\x1b", b"um-policy")
+        self.press(terminal, b"\x1b", b"ann via cibadmin")
         self.assertEqual(self.journal(), before)
         self.press(terminal, b"u", b'undo "evacuate n1"')
 

@@ -26,7 +26,7 @@ class Losses(Screen):
         self.put("runs")
         self.put("bin/crm_simulate", SLOW.replace("PAUSE", pause), 0o755)
         terminal = self.open("--interval=200ms")
-        self.press(terminal, b"1", b"um-policy")
+        self.press(terminal, b"1", b"redundancy")
         return terminal
 
     def runs(self):

@@ -171,7 +171,7 @@ def a_next_step_is_done_by_its_key(lab):
     fail_batch(lab)
     with console_beside(lab) as console:
         console.keys("1")
-        console.see(r"next +.*cleanup .*batch", lost=r"reading|haproxy:node\d (unreadable|is lost)")
+        console.see(r"next +.*cleanup .*batch", lost=r"reading|HAProxy on node\d (unreadable|is lost)")
         console.keys("x")
         console.see(r"\[ Do it", lost="is computing")
         console.keys("Escape")

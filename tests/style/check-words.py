@@ -48,6 +48,7 @@ COMMIT = re.compile(r"\b(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40}\b")
 
 # Other programs' messages, and released values.
 KEPT = {
+    ("src/diagnosis/causes/relevance.c", "A processor failed"),  # corosync
     ("src/history/timeline/log_nodes.c", "A processor failed"),  # corosync
     ("src/actions/jobs/recover_cluster.c", "switched off: {other}"),  # typed to confirm
     ("src/history/recording/cib.h", "not known"),  # stored in recordings

@@ -350,8 +350,8 @@ static void servers_on_a_node_that_was_just_lost_are_unknown(void **state)
 		/* after the snapshot was made */
 		{ -20, "UP", "1 of 2 servers up, 1 unknown (n2)", "1/1 (stale)", MARK_UNKNOWN },
 		/* Sign and colour are those of the gravest part: failing checks are only a notice. */
-		{ 5000, "UP 1/3", "1 of 2 servers up, 1 unknown (n2)",
-		  "1/1, 1 failing", MARK_UNKNOWN },
+		{ 5000, "UP 1/3", "1 of 2 servers up, 1 unknown (n2)", "1/1, 1 failing",
+		  MARK_UNKNOWN },
 		{ 60000, "UP", "all 2 servers up", "1/1", MARK_OK },
 		{ 5000, "DOWN", "1 of 2 servers up, 1 DOWN", "0/1, 1 DOWN", MARK_WARNING },
 	};

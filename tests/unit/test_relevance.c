@@ -259,7 +259,7 @@ static void an_ordinary_start_or_stop_is_no_evidence(UNUSED void **state)
 	cluster_free(cluster);
 }
 
-static void an_ordinary_reload_of_haproxy_is_no_evidence(UNUSED void **state)
+static void a_line_without_a_cause_is_no_evidence(UNUSED void **state)
 {
 	static const struct {
 		const char *text;
@@ -274,6 +274,12 @@ static void an_ordinary_reload_of_haproxy_is_no_evidence(UNUSED void **state)
 		{ "New worker (3693) forked", PROBLEM_NO_BACKEND, false },
 		{ "Loading success.", PROBLEM_NO_BACKEND, false },
 		{ "Loading failure!", PROBLEM_NO_BACKEND, true },
+		{ "AH00094: Command line: '/usr/sbin/apache2'", PROBLEM_RESOURCE_FAILED, false },
+		{ "AH00491: caught SIGTERM, shutting down", PROBLEM_RESOURCE_FAILED, true },
+		{ "AH00491: caught SIGTERM, shutting down", PROBLEM_TRANSITION_RUNNING, false },
+		{ "Failed to receive the leave message. failed: 2", PROBLEM_NODE_UNCLEAN, false },
+		{ "Corosync main process was not scheduled for 9000 ms", PROBLEM_NODE_UNCLEAN,
+		  true },
 	};
 	struct cluster *cluster = builder_join(make_site(), NULL, 0);
 	const struct causes causes = make_causes(cluster);
@@ -343,7 +349,7 @@ int main(void)
 		cmocka_unit_test(a_first_look_dates_a_fault_by_its_health_checks),
 		cmocka_unit_test(only_its_own_recovery_shows_when_a_service_worked),
 		cmocka_unit_test(an_ordinary_start_or_stop_is_no_evidence),
-		cmocka_unit_test(an_ordinary_reload_of_haproxy_is_no_evidence),
+		cmocka_unit_test(a_line_without_a_cause_is_no_evidence),
 		cmocka_unit_test(systemds_verdict_is_shown_only_without_a_better_line),
 		cmocka_unit_test(a_victims_requests_are_no_evidence),
 	};

@@ -148,7 +148,6 @@ static bool relevance_is_causeless(const struct problem *p, const char *text)
 				  "Token has not been received|Sync members|Sync left|Members[|"
 				  "Completed service synchronization",
 				  text) ||
-	       text_contains(text, "resuming normal operations") ||
 	       (p->id == PROBLEM_TRANSITION_RUNNING && text_contains(text, ", shutting down"));
 }
 

@@ -36,7 +36,7 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 		       : of[source->status.state];
 }
 
-CELL(get_name)
+CELL(sources_get_name)
 {
 	const char *name = source_at(wc, row)->name;
 	snprintf(scratch, SCRATCH_SIZE, "%s", SOURCE_TITLE(name));
@@ -101,7 +101,7 @@ CELL(get_notes)
 }
 
 static const struct column columns[] = {
-	{ "name", "SOURCE", 9, 40, 2, 1, ALIGN_LEFT, get_name, NULL },
+	{ "name", "SOURCE", 9, 40, 2, 1, ALIGN_LEFT, sources_get_name, NULL },
 	{ "state", "STATE", 6, 8, 0, 1, ALIGN_LEFT, get_state, NULL },
 	{ "age", "AGE", 10, 14, 0, 1, ALIGN_RIGHT, get_age, NULL },
 	{ "took", "TOOK", 8, 12, 0, 3, ALIGN_RIGHT, get_took, NULL },
