@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/attr.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "model/day.h"
@@ -89,8 +90,7 @@ static int load_draw_past(const struct day *day, const struct past *past, struct
 
 /* A number of sessions and its limit. */
 struct near {
-	const char *name; /* of a frontend, of the backend of a server, or of a whole HAProxy */
-	const char *server; /* or NULL */
+	const char *name[3]; /* in parts: "web", "/", "n1" */
 	int64_t used;
 	int64_t limit;
 };
@@ -125,17 +125,21 @@ static size_t load_find_near(const struct cluster *cluster, struct near fullest[
 				: source->section->data.haproxy->info;
 		if (info != NULL)
 			count = load_add_near(fullest, count,
-					      &(struct near){ source->name, NULL, info->connections,
+					      &(struct near){ { "HAProxy", " on ",
+								text_or(source->instance, "") },
+							      info->connections,
 							      info->max_connections });
 	}
 	for (size_t i = 0; i < cluster->proxy_count; i++) {
 		const struct hap_row *row = cluster->proxies[i].row;
 		if (row->type == HAP_BACKEND)
 			continue; /* its "limit" is fullconn, which refuses nobody */
-		count = load_add_near(
-			fullest, count,
-			&(struct near){ row->proxy, row->type == HAP_SERVER ? row->name : NULL,
-					row->numbers[HAP_SCUR], row->numbers[HAP_SLIM] });
+		const bool is_server = row->type == HAP_SERVER;
+		count = load_add_near(fullest, count,
+				      &(struct near){ { row->proxy, is_server ? "/" : "",
+							is_server ? row->name : "" },
+						      row->numbers[HAP_SCUR],
+						      row->numbers[HAP_SLIM] });
 	}
 	return count;
 }
@@ -146,11 +150,8 @@ static void load_draw_near(const struct near *near, int name_width, struct surfa
 {
 	char text[FIELD_TEXT_SIZE];
 	int x = line.x + 2;
-	x += surface_text(surface, line, x, line.y, -1, ROLE_TEXT, near->name);
-	if (near->server != NULL) {
-		x += surface_text(surface, line, x, line.y, -1, ROLE_TEXT, "/");
-		surface_text(surface, line, x, line.y, -1, ROLE_TEXT, near->server);
-	}
+	for (size_t i = 0; i < ARRAY_SIZE(near->name); i++)
+		x += surface_text(surface, line, x, line.y, -1, ROLE_TEXT, near->name[i]);
 	x = line.x + 2 + name_width + 2;
 	snprintf(text, sizeof(text), "%" PRId64 " of %" PRId64, near->used, near->limit);
 	surface_text(surface, line, x, line.y, NUMBERS, ROLE_STRONG, text);
@@ -166,10 +167,9 @@ static int load_draw_limits(const struct world_cluster *wc, struct surface *surf
 	if (count == 0 || rect.height < count + 1)
 		return 0;
 	for (int i = 0; i < count; i++) {
-		const char *server = fullest[i].server;
-		int width =
-			text_width(fullest[i].name) + (server != NULL ? 1 + text_width(server) : 0);
-		widest = MAX(widest, width);
+		const char *const *name = fullest[i].name;
+		widest = MAX(widest,
+			     text_width(name[0]) + text_width(name[1]) + text_width(name[2]));
 	}
 	const char *title =
 		fullest[count - 1].used >= fullest[count - 1].limit ? "Sessions at their limit"

@@ -517,7 +517,7 @@ static void a_haproxy_that_fills_up_is_seen(void **state)
 	const struct world world = { .clusters = &built.wc, .count = 1, .now_ms = BUILDER_NOW_MS };
 	struct shown f = { .w.world = world, .screen = screen_new(120, 40, false) };
 	assert_true(shown_has(&f, LINE_ANY, "Sessions near their limit"));
-	assert_true(shown_has(&f, LINE_ANY, "haproxy:lb  75 of 100"));
+	assert_true(shown_has(&f, LINE_ANY, "HAProxy on lb  75 of 100"));
 	assert_false(shown_has(&f, LINE_ANY, "60 of 10"));
 	shown_press(&f, "4");
 	assert_true(shown_has(&f, LINE_ANY, " ● lb  "));
