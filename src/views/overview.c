@@ -355,7 +355,9 @@ static void overview_draw_panes(struct overview *o, const struct world_cluster *
 	const int events = least(event_lines_height(&lately, wc, now_ms), EVENTS_FIRST);
 	const int kept = events > 0 ? events + 1 : 0;
 	const int first = most(GRID_FIRST, overview_critical_height(&o->grid.matrix));
-	const int lines = least(grid, most(first, rect.height - kept - FACTS_FIRST - 2));
+	int lines = least(grid, most(first, rect.height - kept - FACTS_FIRST - 2));
+	if (rect.height - lines < FACTS_LEAST + 1) /* too few for any other pane */
+		lines = least(grid, rect.height);
 	overview_draw_grid(o, wc, now_ms, surface, take(&rect, lines, lines > 0));
 	if (rect.width >= WIDE && rect.height > FACTS_LEAST)
 		overview_draw_beside(o, wc, now_ms, surface, rect);

@@ -57,6 +57,10 @@ class PastTraffic(Recorded):
         terminal.type(b"G\r")
         self.see(terminal, r"(?s)Traffic of web.*last 30 minutes.*40/s, peak 40/s.*-X+-.*X down")
 
+    def test_the_grid_of_a_moment_has_its_trends(self):
+        self.record_an_outage()
+        self.replay(800).wait_for(b"REQUESTS", b"ERRORS", b"40/s")
+
     def test_an_incident_is_plotted_in_each_format(self):
         self.record_an_outage()
         plot = (r"requests +·+▅+▆?▇?█+·+  peak 40/s\n +errors +·+▁+[▂-█]{1,2}▁+·+  peak \d\d%\n +latency +·+▂+[▂-▇]?█+·+  peak 900ms\n"

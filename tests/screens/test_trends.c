@@ -8,6 +8,7 @@
 #include "console/wall/board.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/changes/runs.h"
 #include "model/day.h"
 #include "model/join/join.h"
 #include "support/builder.h"
@@ -207,8 +208,11 @@ static void without_haproxy_a_row_shows_where_it_ran(void **state)
 	observe_dummy(f, 2, "node2", FETCH_OK);
 	observe_dummy(f, 13, "node2", FETCH_FAILED);
 	observe_dummy(f, 16, NULL, FETCH_OK);
+	observe_dummy(f, 17, NULL, FETCH_OK);
 	observe_dummy(f, 19, "node1", FETCH_OK);
 	observe_dummy(f, 25, "node1", FETCH_OK);
+	const struct run_log *log = keyed_find(&f->w.history->runs, "dummy");
+	assert_int_equal(log->runs.count, 4);
 	resize(f, 80, 24, false);
 	assert_shown(f, "RAN ON");
 	assert_shown(f, "  ├─ node2 ──   ░░░├─ node1 ──\n");

@@ -10,8 +10,8 @@
 #include <sys/param.h>
 
 #include "base/mem.h"
-#include "base/same.h"
 #include "base/slices.h"
+#include "base/text.h"
 #include "diagnosis/wording/change.h"
 #include "model/bundle.h"
 #include "model/cluster.h"
@@ -78,8 +78,13 @@ static void runs_drop(struct run_log *log, size_t count)
 static void runs_note(struct run_log *log, struct run run, const char *node, int64_t now_ms)
 {
 	const struct run *last = runs_find(log, INT64_MAX);
+	if (last != NULL && last->state == RUN_UNKNOWN && run.state == RUN_STARTED &&
+	    run.from_ms >= 0 && run.from_ms < last->from_ms) {
+		log->runs.count--; /* it has run all that time */
+		last = runs_find(log, INT64_MAX);
+	}
 	if (last != NULL && last->state == run.state && last->copies == run.copies &&
-	    same_text(last->node, node))
+	    strcmp(text_or(last->node, ""), text_or(node, "")) == 0)
 		return;
 	if (run.from_ms < 0 || run.state != RUN_STARTED ||
 	    (last != NULL && last->state != RUN_UNKNOWN))

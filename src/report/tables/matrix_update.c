@@ -101,10 +101,20 @@ static void matrix_rank(struct matrix_builder *b)
 	m->columns_ranked = matrix_sort(NULL, keys, m->column_count, m->arena);
 }
 
+/* A moment of the past has trends if its recording has counts. */
+static bool matrix_has_counts(const struct history *history)
+{
+	for (size_t i = 0; i < history->meters.count; i++) {
+		if (((const struct request_meter *)history->meters.items[i])->log.trend.count > 0)
+			return true;
+	}
+	return false;
+}
+
 /* The rows have set `past` by their backends. */
 static enum matrix_past matrix_choose_past(const struct matrix *m, const struct world_cluster *wc)
 {
-	if (wc->history == NULL || !wc->history->is_continuous)
+	if (wc->history == NULL || !(wc->history->is_continuous || matrix_has_counts(wc->history)))
 		return MATRIX_PAST_NONE;
 	const bool has_runs = wc->cluster->service_count == 0 && wc->history->runs.count > 0;
 	return has_runs ? MATRIX_PAST_RUNS : m->past;
