@@ -174,7 +174,7 @@ class Bundles(Case):
         right = re.sub("BACKEND.*", r"\g<0>,60,", right)
         lagging = right.replace("n1,DOWN,1,1,0,2,L7TOUT", "n1,UP,1,1,0,2,L7OK")
         shown = self.holter(f"status --haproxy=n2=file:{self.write('n2.csv', lagging)}", haproxy=f"n1=file:{self.write('n1.csv', right)}").stdout
-        self.assertIn("haproxy:n2", shown)
+        self.assertIn("HAProxy on n2", shown)
         self.assertNotIn("server-unreachable", shown)
 
     def test_diff_and_events_show_a_replica_on_its_host(self):

@@ -12,7 +12,7 @@ import unittest
 
 import cli_case
 from cli_case import DEADLINE, holter_argv, temporary_folder, wait_until
-from tmux_console import Console
+from tmux_console import Console, live
 
 HAPROXY = shutil.which("haproxy", path=os.environ["PATH"] + ":/usr/sbin")
 
@@ -78,7 +78,7 @@ class Reload(unittest.TestCase):
     def console(self, spec):
         console = Console(self.folder, holter_argv("console", "--pacemaker=off", "--corosync=off", f"--haproxy=lb={spec}"))
         self.addCleanup(console.close)
-        console.see("haproxy:lb")
+        console.see(live())
         console.keys("4")
         return console
 
