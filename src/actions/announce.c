@@ -11,8 +11,9 @@
 
 #include "actions/commands/command.h"
 #include "actions/lock.h"
-#include "actions/request.h"
+#include "actions/private_attribute.h"
 #include "actions/sandbox/preview.h"
+#include "actions/share.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/find_text.h"
@@ -27,19 +28,27 @@
 #include "base/user.h"
 #include "collectors/collector.h"
 #include "engine/engine.h"
+#include "model/cib.h"
 #include "model/live_incident.h"
 #include "model/network/action_note_list.h"
+#include "model/note_field.h"
+#include "model/override.h"
 
-#define TOOL_TIMEOUT_MS 3000
+/* The CIB is read after the status that has proved the action, and its epoch is worth a short wait. */
+#define CIB_WAIT_MS 1500
+#define CIB_LOOK_MS 25
 
 /* Longer lists are cut anyway, and would take quadratic time. */
-#define LIST_MAX 1024
+#define LIST_MAX NOTE_FIELD_SIZE_MAX
 
 struct announcement {
 	struct io *io;
 	const struct engine *engine;
 	struct arena *arena;
+	const struct plan *plan;
 	struct action_note note;
+	int64_t epoch; /* of the CIB before the action */
+	int64_t ended_ms; /* monotonic */
 	const char *holder; /* the node for the attributes */
 	int64_t fenced_ms; /* its last fencing before it was chosen, or -1 */
 	bool has_earlier; /* it has another action's note */
@@ -50,6 +59,7 @@ struct announcement {
 	struct request request;
 	struct bytes output;
 	struct io_job *job;
+	struct share *share;
 	struct timer timer;
 	void (*next)(void *announcement);
 	void (*begun)(void *announcement); /* follows the write of the note's first half */
@@ -66,32 +76,71 @@ static void announce_add(const char **list, const char *prefix, const char *name
 				     name);
 }
 
-static void announce_add_change(struct action_note *note, const struct step_change *change,
-				struct arena *arena)
+/* The name of what a step changes, or NULL. */
+static const char *announce_name(const struct step_change *change, struct arena *arena)
 {
-	const char **list = &note->changed;
 	switch (change->kind) {
 	case CHANGE_NODE_ATTRIBUTE:
 	case CHANGE_META:
-	case CHANGE_PARAMETER:
-		announce_add(list, arena_printf(arena, "%s@", change->name), change->entity, arena);
-		break;
+	case CHANGE_PARAMETER: return arena_printf(arena, "%s@%s", change->name, change->entity);
 	case CHANGE_PROPERTY:
 	case CHANGE_OPERATION:
 	case CHANGE_PREFER:
 	case CHANGE_BAN:
 	case CHANGE_CONSTRAIN:
-	case CHANGE_UNCONSTRAIN: announce_add(list, "", change->name, arena); break;
+	case CHANGE_UNCONSTRAIN: return change->name;
 	case CHANGE_PACEMAKER:
-		announce_add(list, ACTION_NOTE_PACEMAKER, change->entity, arena);
-		break;
+		return arena_printf(arena, ACTION_NOTE_PACEMAKER "%s", change->entity);
 	case CHANGE_SERVER_STATE:
 	case CHANGE_SERVER_HEALTH:
-		announce_add(list, arena_printf(arena, ACTION_NOTE_SERVER "%s/", change->entity),
-			     change->name, arena);
-		break;
-	default: break;
+		return arena_printf(arena, ACTION_NOTE_SERVER "%s/%s", change->entity,
+				    change->name);
+	default: return NULL;
 	}
+}
+
+static void announce_add_change(struct action_note *note, const struct step_change *change,
+				struct arena *arena)
+{
+	announce_add(&note->changed, "", announce_name(change, arena), arena);
+}
+
+/* Whether a step leaves something that an operator has to lift. */
+static bool announce_is_override(const struct step_change *change)
+{
+	switch (change->kind) {
+	case CHANGE_NODE_ATTRIBUTE:
+	case CHANGE_META:
+	case CHANGE_PROPERTY: return override_is_set(change->name, change->value);
+	case CHANGE_PREFER:
+	case CHANGE_BAN:
+	case CHANGE_CONSTRAIN: return true;
+	case CHANGE_PACEMAKER: return !change->on;
+	case CHANGE_SERVER_STATE:
+	case CHANGE_SERVER_HEALTH: return change->state != HAP_STATE_UP;
+	default: return false;
+	}
+}
+
+/* The overrides that the plan has left. The last step on each setting decides, except that a move
+ * skips the removal of a constraint that is still needed. */
+static const char *announce_list_overrides(const struct plan *plan, const struct cib *cib,
+					   struct arena *arena)
+{
+	const struct step *steps = plan->steps.items;
+	const char *decided = "";
+	const char *left = "";
+	for (size_t i = plan->steps.count; i-- > 0;) {
+		const struct step_change *change = &steps[i].change;
+		const char *name = announce_name(change, arena);
+		if (change->kind == CHANGE_UNCONSTRAIN && cib != NULL &&
+		    FIND_BY(cib->constraints, cib->constraint_count, id, name) != NULL)
+			continue;
+		if (announce_is_override(change) && !action_note_has(decided, "", name))
+			announce_add(&left, "", name, arena);
+		announce_add(&decided, "", name, arena);
+	}
+	return left;
 }
 
 /* Every node logs the note, so it must not have a value that could be a secret. */
@@ -244,6 +293,8 @@ struct announcement *announce_new(const struct announce_options *options)
 	a->io = options->io;
 	a->engine = options->engine;
 	a->arena = arena;
+	a->plan = plan;
+	a->epoch = shared_state_epoch(cluster);
 	a->note = (struct action_note){
 		.id = clock_wall_ms(),
 		.user = arena_strdup(arena, user_name()),
@@ -282,33 +333,18 @@ static void announce_on_exit(void *user, const struct outcome *outcome)
 	timer_start(a->io, &a->timer, 0, a->next, a);
 }
 
-/* Sets an attribute, or deletes it if `value` is NULL. Either can create it, and only then does
- * Pacemaker decide whether it is private. */
+/* Sets an attribute, or deletes it if `value` is NULL. */
 static void announce_write(struct announcement *a, const char *name, const char *value,
 			   void (*next)(void *announcement))
 {
 	static const struct io_callbacks callbacks = { .done = announce_on_exit };
-	const struct engine *engine = a->engine;
 	struct error err;
-	const char *const argv[] = {
-		"attrd_updater",
-		"--private",
-		arena_printf(a->arena, "--name=%s", name),
-		value == NULL ? "--delete" : arena_printf(a->arena, "--update=%s", value),
-		arena_printf(a->arena, "--node=%s", a->holder),
-		NULL,
-	};
-	const struct step step = {
-		.kind = STEP_TOOL,
-		.argv = arena_copy(a->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
-	};
 	a->next = next;
 	a->has_worked = false;
 	bytes_reset(&a->output);
-	if (action_request(&step, engine_source(engine, SECTION_PACEMAKER, NULL),
-			   engine_gate(engine), true, a->arena, &a->request, &err)) {
-		a->request.cluster = engine_io_cluster(engine);
-		a->request.timeout_ms = TOOL_TIMEOUT_MS;
+	if (private_attribute_request(a->engine, name, value, a->holder, a->arena, &a->request,
+				      &err)) {
+		a->request.timeout_ms = PRIVATE_ATTRIBUTE_TIMEOUT_MS;
 		a->request.answer = &a->output;
 		a->job = io_start(a->io, &a->request, &callbacks, a, &err);
 	}
@@ -429,11 +465,59 @@ static void announce_read_costs(struct action_note *note, const struct live_inci
 	}
 }
 
+static void announce_on_shared(void *user, const char *failure)
+{
+	if (failure != NULL)
+		log_warning("cannot record the action's overrides in the cluster: %s", failure);
+	announce_finish(user);
+}
+
+/* Later actions will replace the note, but its overrides can last for weeks. */
+static void announce_share(void *user)
+{
+	struct announcement *a = user;
+	const struct action_note *note = &a->note;
+	const struct cluster *cluster = engine_cluster(a->engine);
+	if (!a->has_worked || note->changed[0] == '\0' || note->outcome == NOTE_REFUSED ||
+	    note->outcome == NOTE_FAILED) {
+		announce_finish(a);
+		return;
+	}
+	if (!engine_is_joined(a->engine) && clock_mono_ms() - a->ended_ms < CIB_WAIT_MS) {
+		timer_start(a->io, &a->timer, CIB_LOOK_MS, announce_share, a);
+		return;
+	}
+	const struct shared_entry entry = {
+		.kind = SHARED_OVERRIDE,
+		.from_ms = note->id,
+		.until_ms = note->id + note->took_ms,
+		.user = note->user,
+		.reason = note->reason,
+		.what = note->verb == ACTION_UNDO
+				? arena_printf(a->arena, "%s %s", note->command, note->object)
+				: note->command,
+		.settings = announce_list_overrides(a->plan, cluster->cib, a->arena),
+		.epoch = shared_state_epoch(cluster),
+	};
+	a->share = share_begin(&(struct share_options){
+		.io = a->io,
+		.engine = a->engine,
+		.change = { .added = arena_copy(a->arena, &entry, 1, sizeof(entry)),
+			    .added_count = entry.settings[0] != '\0',
+			    .settings = note->changed,
+			    .from_epoch = a->epoch,
+			    .to_epoch = entry.epoch },
+		.has_acted = true,
+		.done = announce_on_shared,
+		.user = a,
+	});
+}
+
 static void announce_write_outcome(void *user)
 {
 	struct announcement *a = user;
 	announce_write(a, ACTION_NOTE_ENDED, action_note_format_end(&a->note, a->arena),
-		       announce_finish);
+		       announce_share);
 }
 
 static void announce_write_end(void *user)
@@ -452,9 +536,12 @@ void announce_end(struct announcement *a, enum note_outcome outcome, int64_t too
 	a->user = user;
 	a->note.outcome = outcome;
 	a->note.took_ms = took_ms;
+	a->ended_ms = clock_mono_ms();
 	announce_read_costs(&a->note, live_incident_list(engine_problems(a->engine)), a->arena);
 	/* A renewal that is under way must not arrive after the outcome. */
 	a->next = announce_write_end;
+	share_free(a->share);
+	a->share = NULL;
 	if (a->job == NULL)
 		timer_start(a->io, &a->timer, 0, announce_write_end, a);
 }
@@ -465,6 +552,7 @@ void announce_free(struct announcement *a)
 		return;
 	timer_stop(&a->timer);
 	io_cancel(a->job);
+	share_free(a->share);
 	bytes_done(&a->output);
 	arena_free(a->arena);
 	free(a);

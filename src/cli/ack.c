@@ -8,8 +8,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "actions/lock.h"
+#include "actions/share.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/io/main_loop.h"
 #include "base/text.h"
 #include "base/user.h"
 #include "cli/check_rules.h"
@@ -21,6 +24,7 @@
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
 #include "model/cluster.h"
+#include "report/problems/shared_ack.h"
 
 #define TIMEOUT_MS 10000
 
@@ -183,6 +187,26 @@ static void ack_suggest_subject(const struct world_cluster *wc, const struct che
 	error_tell(&warning, EXIT_SUCCESS);
 }
 
+/* These lines differ from the user's own, since they silence nothing. Returns their number. */
+static size_t ack_list_shared(const struct world_cluster *wc, int64_t now_ms)
+{
+	size_t count = 0;
+	for (size_t i = 0; i < wc->problems->count; i++) {
+		const struct item item = item_of_problem(wc->problems, i);
+		const struct shared_entry *ack;
+		const enum shared_cover cover = shared_ack_find(&item, now_ms, &ack);
+		if (cover == SHARED_COVERS_NOT)
+			continue;
+		printf("shared: %s", ack->what);
+		print_until(ack->until_ms, ack->user);
+		if (ack->reason[0] != '\0')
+			printf(" (%s)", ack->reason);
+		puts(cover == SHARED_COVERS ? "" : ", possibly for an earlier incident");
+		count++;
+	}
+	return count;
+}
+
 static int ack_list(const struct world_cluster *wc, struct arena *arena)
 {
 	const char *cluster = owners_find(OWNERS_ACKS(wc->name), wc->site, arena);
@@ -213,7 +237,7 @@ static int ack_list(const struct world_cluster *wc, struct arena *arena)
 		accept_print(&accepted[i], now_ms);
 		printf(" (%s)\n", text_clean(accepted[i].reason, reason, sizeof(reason)));
 	}
-	if (active + count == 0)
+	if (active + count + ack_list_shared(wc, now_ms) == 0)
 		printf("nothing is acknowledged in %s\n",
 		       text_clean(text_or(wc->label, wc->name), reason, sizeof(reason)));
 	return EXIT_SUCCESS;
@@ -258,6 +282,54 @@ static int acknowledge(struct request_words *words, const struct world_cluster *
 	return EXIT_SUCCESS;
 }
 
+struct ack_sharing {
+	struct main_loop *loop;
+	bool is_removal;
+	bool is_done;
+};
+
+static void ack_on_shared(void *user, const char *failure)
+{
+	struct ack_sharing *sharing = user;
+	char shown[sizeof(struct error)];
+	if (failure != NULL)
+		printf("%s: %s\n",
+		       sharing->is_removal ? "other operators may still see it"
+					   : "not shared with other operators",
+		       text_clean(failure, shown, sizeof(shown)));
+	else if (!sharing->is_removal)
+		puts("shared with other operators");
+	sharing->is_done = true;
+	main_loop_stop(sharing->loop);
+}
+
+/* The user's own acknowledgment holds either way, so a failure is no error. */
+static void ack_share(const struct request_words *words, struct read_once *reading,
+		      struct arena *arena)
+{
+	const struct engine *engine = read_once_engine(reading, 0);
+	const int64_t now_ms = clock_wall_ms();
+	const struct shared_entry like = { .from_ms = now_ms,
+					   .until_ms = now_ms + words->for_ms,
+					   .user = words->by,
+					   .reason = words->reason };
+	struct ack_sharing sharing = { .loop = read_once_loop(reading),
+				       .is_removal = words->for_ms == 0 };
+	if (sharing.is_removal && !action_lock_has_cluster(engine))
+		return;
+	struct share *share = share_begin(&(struct share_options){
+		.io = sharing.loop->io,
+		.engine = engine,
+		.change = shared_ack_make(read_once_world(reading).clusters, words->match.code,
+					  words->match.subject, like, arena),
+		.done = ack_on_shared,
+		.user = &sharing,
+	});
+	while (!sharing.is_done)
+		main_loop_run(sharing.loop);
+	share_free(share);
+}
+
 int ack_run(const struct settings *settings)
 {
 	struct error err;
@@ -267,6 +339,9 @@ int ack_run(const struct settings *settings)
 	/* Whose problem it is, the cluster itself says. */
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(settings, OPT_TIMEOUT, TIMEOUT_MS),
+		.counts = words.for_ms > 0, /* to see the incident as a console does */
+		.acts = words.acknowledges,
+		.explains_fencing = words.lists, /* this also reads the shared state */
 	};
 	struct read_once *reading = read_once_run(settings, &options, &err);
 	if (reading == NULL)
@@ -288,6 +363,8 @@ int ack_run(const struct settings *settings)
 	if (status == EXIT_SUCCESS && words.accepts)
 		status = accept_write(settings,
 				      acks_claim_name(wc->site, wc->name, settings->arena));
+	if (status == EXIT_SUCCESS && words.acknowledges)
+		ack_share(&words, reading, settings->arena);
 	read_once_free(reading);
 	return status;
 }

@@ -112,7 +112,7 @@ enum option_type {
 	X(OPT_THEME, "theme", OPTION_TEXT, "NAME", FOR_SCREEN, true, "default", \
 	  "color theme: a theme name or the path to a theme file") \
 	X(OPT_READ_ONLY, "read-only", OPTION_SWITCH, NULL, \
-	  FOR_SCREEN | FOR_ACTION | FOR_FIX | FOR_JOB, true, "no", \
+	  FOR_SCREEN | FOR_ACTION | FOR_FIX | FOR_JOB | FOR_ACK, true, "no", \
 	  "never make changes to the cluster") \
 	X(OPT_SEND_READER, "send-reader", OPTION_CHOICE, "yes|no", \
 	  FOR_READING | FOR_REHEARSE | FOR_REPLAY, true, "yes", \

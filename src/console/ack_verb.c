@@ -7,21 +7,77 @@
 
 #include <string.h>
 
+#include "actions/share.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/text.h"
 #include "base/user.h"
 #include "console/display/display.h"
 #include "console/palette_line.h"
 #include "console/screen_state.h"
 #include "diagnosis/changes/history.h"
+#include "engine/engine.h"
 #include "engine/stored/acks.h"
+#include "report/problems/shared_ack.h"
 #include "views/view.h"
+
+struct ack_sharing {
+	struct arena *arena; /* has this struct */
+	struct share *share;
+	struct engine *engine;
+	const char *result; /* for this user: "acknowledged until 21:15" */
+};
+
+void ack_verb_stop_sharing(struct console_actions *act)
+{
+	if (act->sharing == NULL)
+		return;
+	share_free(act->sharing->share);
+	arena_free(act->sharing->arena);
+	act->sharing = NULL;
+}
+
+static void ack_verb_on_shared(void *user, const char *failure)
+{
+	struct console_actions *act = user;
+	const struct ack_sharing *sharing = act->sharing;
+	if (failure != NULL) {
+		screen_message(act->screen, "%s only for you: %s", sharing->result, failure);
+	} else {
+		screen_message(act->screen, "%s for all operators", sharing->result);
+		engine_refresh(sharing->engine);
+	}
+	ack_verb_stop_sharing(act);
+	display_redraw(act->display);
+}
+
+static void ack_verb_share(struct console_actions *act, const struct world *world,
+			   const struct ack_request *ack, const char *result)
+{
+	struct arena *arena = arena_new();
+	struct ack_sharing *sharing = act->sharing = arena_alloc(arena, sizeof(*sharing));
+	const struct shared_entry like = { .from_ms = clock_wall_ms(),
+					   .until_ms = ack->until_ms,
+					   .user = ack->by,
+					   .reason = ack->reason };
+	*sharing = (struct ack_sharing){ .arena = arena,
+					 .engine = display_engine(act->display, world->current),
+					 .result = arena_strdup(arena, result) };
+	sharing->share = share_begin(&(struct share_options){
+		.io = display_io(act->display),
+		.engine = sharing->engine,
+		.change =
+			shared_ack_make(view_cluster(world), ack->code, ack->subject, like, arena),
+		.done = ack_verb_on_shared,
+		.user = act,
+	});
+}
 
 static bool ack_verb_run(void *user, struct screen *screen, const struct world *world, size_t count,
 			 const char *const *arguments, struct error *err)
 {
-	const struct console_actions *act = user;
+	struct console_actions *act = user;
 	const struct world_cluster *wc = view_cluster(world);
 	int64_t for_ms;
 	if (world->past != NULL || display_simulation(act->display) != NULL)
@@ -30,6 +86,8 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 		return error_set(err, "no cluster data yet");
 	if (count < 2 || !num_duration_ms(arguments[1], &for_ms))
 		return error_set(err, "missing duration; usage: ack PROBLEM 4h [REASON]");
+	if (act->sharing != NULL)
+		return error_set(err, "the last acknowledgment is still being shared");
 	struct arena *arena = arena_new();
 	char *problem = arena_strdup(arena, arguments[0]);
 	struct ack_request ack = {
@@ -45,13 +103,15 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 	bool ok = acks_write(acks_claim_name(wc->site, wc->name, arena), &ack, arena, &known,
 			     &notice, err);
 	history_free(known);
-	if (ok && notice != NULL)
-		screen_message(screen, "%s", notice);
-	else if (ok && ack.until_ms > clock_wall_ms())
-		screen_message(screen, "acknowledged until %s",
-			       CLOCK_LOCAL(ack.until_ms, CLOCK_DAY_MINUTES));
-	else if (ok)
-		screen_message(screen, "acknowledgement removed");
+	const char *result = for_ms == 0
+				     ? "acknowledgment removed"
+				     : arena_printf(arena, "acknowledged until %s",
+						    CLOCK_LOCAL(ack.until_ms, CLOCK_DAY_MINUTES));
+	if (ok) {
+		result = text_or(notice, result);
+		screen_message(screen, "%s", result);
+		ack_verb_share(act, world, &ack, result);
+	}
 	arena_free(arena);
 	return ok;
 }

@@ -469,6 +469,7 @@ void act_free(struct console_actions *act)
 	vec_done(&act->others.clusters);
 	bytes_done(&act->script.text);
 	act_verbs_free(act);
+	ack_verb_stop_sharing(act);
 	free(act);
 }
 

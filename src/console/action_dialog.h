@@ -81,6 +81,7 @@ struct console_actions {
 	int64_t undo_failed;
 	/* struct left_over: constraints that this session's actions left behind, each once */
 	struct vec left;
+	struct ack_sharing *sharing; /* the acknowledgment that is being shared, or NULL */
 	struct changes_by_others others; /* changes by others while a view is shown */
 	struct remedy_sequence
 		sequence; /* the steps that were taken in the cluster of `sequence_engine` */
@@ -175,6 +176,7 @@ bool jobs_are_shown(const struct screen *screen);
 /* "job patch node1" and "ack CODE:SUBJECT 4h" in the palette; their `user` is the actions. */
 extern const struct palette_verb act_job_verb;
 extern const struct palette_verb act_ack_verb;
+void ack_verb_stop_sharing(struct console_actions *act);
 
 /* Returns the name of the world's current cluster, which menus and dialogs show if there are several; else NULL. */
 const char *action_dialog_cluster_name(const struct world *world);

@@ -13,6 +13,7 @@
 #include "model/problem.h"
 #include "model/world.h"
 #include "report/problems/planned.h"
+#include "report/problems/problem_card.h"
 #include "report/tables/track_record.h"
 #include "report/tables/verdict.h"
 #include "ui/chrome.h"
@@ -63,6 +64,12 @@ static void screen_frame_verdict(const struct world *world, const struct world_c
 	if (is_sum)
 		verdict = verdict_of_all(world, arena);
 	verdict.is_explained = view == views[view_find("overview")];
+	if (verdict.first.cause != NULL) {
+		verdict.ack = verdict.is_explained
+				      ? NULL
+				      : problem_card_known(&verdict.first, world->now_ms, arena);
+		verdict.brief_ack = problem_card_known_briefly(&verdict.first, world->now_ms);
+	}
 	chrome->verdict_more = of_all ? NULL : screen_frame_others(world, width, arena);
 	if (chrome->verdict_more != NULL)
 		width -= text_width(chrome->verdict_more) + 2;

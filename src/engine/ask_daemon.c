@@ -20,11 +20,16 @@
 /* Pacemaker's tools have other statuses for a daemon that is down. */
 #define EXIT_SUDO_REFUSED 1
 
-bool ask_may_read(const struct source *source, const char *program)
+bool ask_may_run(const struct source *source, const char *program, const char *role)
 {
 	const struct host_access *access = host_access_of(source->host);
 	return !source->sudo || host_access_grant(access, program) != SUDO_GRANT_NONE ||
-	       host_access_grant(access, "holter-root-read") != SUDO_GRANT_NONE;
+	       host_access_grant(access, role) != SUDO_GRANT_NONE;
+}
+
+bool ask_may_read(const struct source *source, const char *program)
+{
+	return ask_may_run(source, program, "holter-root-read");
 }
 
 bool ask_reaches_daemons(const struct source *source)

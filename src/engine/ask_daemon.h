@@ -25,6 +25,9 @@ struct source;
 /* Whether sudo, if it is needed, lets this program read. A site's own rules may not have it, and sudo mails a refused command to root. */
 bool ask_may_read(const struct source *source, const char *program);
 
+/* The same for another role, by the name of its program. */
+bool ask_may_run(const struct source *source, const char *program, const char *role);
+
 /* Whether Pacemaker's daemons are behind the source (or NULL), and not just a CIB file. */
 bool ask_reaches_daemons(const struct source *source);
 

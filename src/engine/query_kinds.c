@@ -55,9 +55,9 @@ const struct query_kind query_kinds[QUERY_COUNT] = {
 		.interval_ms = SECONDS(15), .retry_ms = SECONDS(15), .is_refreshed = true },
 	[QUERY_CERTIFICATES] = { "certificates", QUERY_FACTS, .once_runs = 1,
 		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(10), .retry_ms = SECONDS(5) },
-	/* The interval is for an action that changes nothing that holter can see. */
+	/* engine/note_watch.c sets the interval. */
 	[QUERY_NOTES] = { NULL, QUERY_BACKGROUND, .is_refreshed = true,
-		.timeout_ms = SECONDS(5), .interval_ms = MINUTES(1),
+		.timeout_ms = SECONDS(5),
 		.retry_ms = SECONDS(2), .retry_max_ms = MINUTES(1) },
 	/* The same in a one-shot command, which has to wait for it. */
 	[QUERY_NOTES_ROUND] = { NULL, QUERY_FACTS, .once_runs = 1, .timeout_ms = SECONDS(3) },

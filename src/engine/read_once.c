@@ -231,7 +231,7 @@ struct read_once *read_once_run(const struct settings *settings,
 		main_loop_init_graceful(&reading->loop, true,
 					&(struct main_loop_shutdown){ .is_service = true });
 	else
-		main_loop_init(&reading->loop, true);
+		main_loop_init(&reading->loop, !options->acts || settings_is_read_only(settings));
 	fleet_prepare_ssh(settings, reading->loop.io);
 	reading->settings = settings;
 	reading->simulation = simulation;
@@ -396,4 +396,15 @@ void read_once_wait(struct read_once *reading)
 	timer_stop(&reading->deadline);
 	while (reading->pending > 0)
 		main_loop_run(&reading->loop);
+}
+
+struct main_loop *read_once_loop(struct read_once *reading)
+{
+	timer_stop(&reading->deadline);
+	return &reading->loop;
+}
+
+const struct engine *read_once_engine(const struct read_once *reading, size_t cluster)
+{
+	return fleet_engine(reading->fleet, cluster);
 }

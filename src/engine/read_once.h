@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads every source of every cluster once, for commands that print and end. Always read-only. */
+/* Reads every source of every cluster once, for commands that print and end. Read-only unless `acts` is set. */
 
 #pragma once
 
@@ -11,8 +11,10 @@
 #include "base/error.h"
 #include "model/world.h"
 
+struct engine;
 struct simulation;
 struct io;
+struct main_loop;
 struct outcome;
 struct read_once;
 struct request;
@@ -30,6 +32,7 @@ struct read_once_options {
 	 * longer look at what is suspicious. */
 	bool counts;
 	bool counts_anew; /* with `counts`: always within a second */
+	bool acts; /* the caller may change the cluster afterward, if the settings allow it */
 	bool exports; /* also ask for data that only metrics need */
 	bool explains_fencing; /* wait some seconds for the logs after a recent fencing */
 	bool recalls; /* wait some seconds for the events of the last day */
@@ -74,3 +77,7 @@ const struct io *read_once_io(const struct read_once *reading);
 void read_once_query(struct read_once *reading, const struct request *request,
 		     void (*done)(void *user, const struct outcome *outcome), void *user);
 void read_once_wait(struct read_once *reading);
+
+/* For a caller that goes on by itself. Running the loop invalidates read_once_world(). */
+struct main_loop *read_once_loop(struct read_once *reading);
+const struct engine *read_once_engine(const struct read_once *reading, size_t cluster);

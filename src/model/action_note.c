@@ -14,21 +14,17 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
-#include "base/num.h"
 #include "base/slice.h"
 #include "base/text.h"
+#include "model/note_field.h"
 
 #define VERSION "1/"
 
-/* helpers/rights/rights.c allows the same. */
-#define VALUE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-@"
-
 /* In bytes, before encoding. */
-#define USER_SIZE 64
-#define TEXT_SIZE 128
+#define USER_SIZE NOTE_FIELD_USER_SIZE
+#define TEXT_SIZE NOTE_FIELD_TEXT_SIZE
 #define LIST_SIZE 512
 
-#define ID_MAX       INT64_C(99999999999999)
 #define DURATION_MAX CLOCK_DAY_MS
 
 /* The operator's clock may be ahead by this much. */
@@ -50,49 +46,24 @@ bool action_note_is_attribute(const char *name)
 	return text_has_prefix_of(ACTION_NOTE_BEGUN "|" ACTION_NOTE_ENDED, name);
 }
 
-static void action_note_put_text(struct bytes *out, const char *text, size_t size)
-{
-	char clean[LIST_SIZE];
-	for (const char *at = text_clean(text, clean, size); *at != '\0'; at++) {
-		if (*at == ' ')
-			bytes_append_string(out, ",");
-		else if (strchr(VALUE_CHARS, *at) != NULL)
-			bytes_append(out, at, 1);
-		else
-			bytes_printf(out, "%%%02X", (unsigned)(unsigned char)*at);
-	}
-	bytes_append_string(out, "/");
-}
-
-/* Half of a name could be that of something else. */
-static void action_note_put_list(struct bytes *out, const char *list)
-{
-	char whole[LIST_SIZE];
-	if (snprintf(whole, sizeof(whole), "%s", list) >= (int)sizeof(whole)) {
-		char *blank = strrchr(whole, ' ');
-		*(blank == NULL ? whole : blank) = '\0';
-	}
-	action_note_put_text(out, whole, sizeof(whole));
-}
-
 /* Pacemaker cuts a line for syslog at 256 bytes, so what history needs comes first. */
 const char *action_note_format_begin(const struct action_note *note, struct arena *arena)
 {
 	struct bytes out = { 0 };
 	bytes_printf(&out, VERSION "%" PRId64 "/", note->id);
-	action_note_put_text(&out, note->user, USER_SIZE);
-	action_note_put_text(&out, note->command, TEXT_SIZE);
-	action_note_put_list(&out, note->changed);
-	action_note_put_list(&out, note->node);
-	action_note_put_text(&out, note->reason, TEXT_SIZE);
-	action_note_put_list(&out, note->tools);
-	action_note_put_text(&out, action_verb_forms(note->verb).imperative, TEXT_SIZE);
-	action_note_put_text(&out, note->verb == ACTION_OTHER ? "" : note->object, TEXT_SIZE);
+	note_field_put(&out, note->user, USER_SIZE);
+	note_field_put(&out, note->command, TEXT_SIZE);
+	note_field_put_list(&out, note->changed, LIST_SIZE);
+	note_field_put_list(&out, note->node, LIST_SIZE);
+	note_field_put(&out, note->reason, TEXT_SIZE);
+	note_field_put_list(&out, note->tools, LIST_SIZE);
+	note_field_put(&out, action_verb_forms(note->verb).imperative, TEXT_SIZE);
+	note_field_put(&out, note->verb == ACTION_OTHER ? "" : note->object, TEXT_SIZE);
 	bytes_printf(&out, "%" PRId64 "/%" PRId64 "/%" PRId64 "/", note->likely_ms, note->most_ms,
 		     note->limit_ms);
-	action_note_put_list(&out, note->services);
-	action_note_put_list(&out, note->effects);
-	action_note_put_text(&out, text_or(note->owner, ""), USER_SIZE);
+	note_field_put_list(&out, note->services, LIST_SIZE);
+	note_field_put_list(&out, note->effects, LIST_SIZE);
+	note_field_put(&out, text_or(note->owner, ""), USER_SIZE);
 	return arena_take(arena, &out);
 }
 
@@ -103,46 +74,15 @@ const char *action_note_format_end(const struct action_note *note, struct arena 
 		     outcomes[note->outcome].word, note->took_ms);
 	if (note->down_ms > 0) {
 		bytes_printf(&out, "%" PRId64 "/%" PRId64 "/", note->down_ms, note->down_count);
-		action_note_put_list(&out, note->down);
+		note_field_put_list(&out, note->down, LIST_SIZE);
 	}
 	return arena_take(arena, &out);
-}
-
-/* Decodes the next field. One without its slash was cut off, and is empty. */
-static const char *action_note_next(const char **rest, char *out, size_t size)
-{
-	char raw[LIST_SIZE];
-	size_t len = 0;
-	const char *end = strchr(*rest, '/');
-	for (const char *at = *rest; end != NULL && at < end && len + 1 < sizeof(raw); at++) {
-		const int high = *at == '%' ? num_hex(at[1]) : -1;
-		const int low = high < 0 ? -1 : num_hex(at[2]);
-		raw[len++] = (char)(low >= 0 ? high * 16 + low : *at == ',' ? ' ' : *at);
-		at += low >= 0 ? 2 : 0;
-	}
-	raw[len] = '\0';
-	*rest = end == NULL ? "" : end + 1;
-	return text_clean(raw, out, size);
-}
-
-static const char *action_note_next_text(const char **rest, size_t size, struct arena *arena)
-{
-	char text[LIST_SIZE];
-	return arena_strdup(arena, action_note_next(rest, text, size));
-}
-
-/* 0 if it is invalid. */
-static int64_t action_note_next_number(const char **rest, int64_t most)
-{
-	char text[32];
-	int64_t number;
-	return num_i64(action_note_next(rest, text, sizeof(text)), 0, most, &number) ? number : 0;
 }
 
 static enum action_verb action_note_next_verb(const char **rest)
 {
 	char word[32];
-	action_note_next(rest, word, sizeof(word));
+	note_field_next(rest, word, sizeof(word));
 	enum action_verb verb = ACTION_VERB_COUNT - 1;
 	while (verb > ACTION_OTHER && strcmp(word, action_verb_forms(verb).imperative) != 0)
 		verb--;
@@ -154,22 +94,22 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 	if (!text_has_prefix(value, VERSION))
 		return false;
 	const char *rest = value + strlen(VERSION);
-	*note = (struct action_note){ .id = action_note_next_number(&rest, ID_MAX) };
-	note->user = action_note_next_text(&rest, USER_SIZE, arena);
-	note->command = action_note_next_text(&rest, TEXT_SIZE, arena);
-	note->changed = action_note_next_text(&rest, LIST_SIZE, arena);
-	note->node = action_note_next_text(&rest, LIST_SIZE, arena);
-	note->reason = action_note_next_text(&rest, TEXT_SIZE, arena);
-	note->tools = action_note_next_text(&rest, LIST_SIZE, arena);
+	*note = (struct action_note){ .id = note_field_next_number(&rest, NOTE_FIELD_TIME_MAX) };
+	note->user = note_field_next_text(&rest, USER_SIZE, arena);
+	note->command = note_field_next_text(&rest, TEXT_SIZE, arena);
+	note->changed = note_field_next_text(&rest, LIST_SIZE, arena);
+	note->node = note_field_next_text(&rest, LIST_SIZE, arena);
+	note->reason = note_field_next_text(&rest, TEXT_SIZE, arena);
+	note->tools = note_field_next_text(&rest, LIST_SIZE, arena);
 	const enum action_verb verb = action_note_next_verb(&rest);
-	note->object = action_note_next_text(&rest, TEXT_SIZE, arena);
+	note->object = note_field_next_text(&rest, TEXT_SIZE, arena);
 	note->verb = note->object[0] == '\0' ? ACTION_OTHER : verb;
-	note->likely_ms = action_note_next_number(&rest, DURATION_MAX);
-	note->most_ms = action_note_next_number(&rest, DURATION_MAX);
-	note->limit_ms = action_note_next_number(&rest, DURATION_MAX);
-	note->services = action_note_next_text(&rest, LIST_SIZE, arena);
-	note->effects = action_note_next_text(&rest, LIST_SIZE, arena);
-	note->owner = action_note_next_text(&rest, USER_SIZE, arena);
+	note->likely_ms = note_field_next_number(&rest, DURATION_MAX);
+	note->most_ms = note_field_next_number(&rest, DURATION_MAX);
+	note->limit_ms = note_field_next_number(&rest, DURATION_MAX);
+	note->services = note_field_next_text(&rest, LIST_SIZE, arena);
+	note->effects = note_field_next_text(&rest, LIST_SIZE, arena);
+	note->owner = note_field_next_text(&rest, USER_SIZE, arena);
 	return note->id > 0 && note->user[0] != '\0' && note->command[0] != '\0';
 }
 
@@ -177,7 +117,7 @@ bool action_note_parse_begin(const char *value, struct arena *arena, struct acti
 static bool action_note_has_names(const char *list, int64_t count)
 {
 	for (; count > 0; count--) {
-		const size_t len = strspn(list, VALUE_CHARS ":");
+		const size_t len = strspn(list, NOTE_FIELD_CHARS ":");
 		if (len == 0 || list[len] != (count > 1 ? ' ' : '\0'))
 			return false;
 		list += len + 1;
@@ -189,9 +129,9 @@ static bool action_note_has_names(const char *list, int64_t count)
 static void action_note_parse_impact(const char *rest, struct arena *arena,
 				     struct action_note *note)
 {
-	const int64_t down_ms = action_note_next_number(&rest, DURATION_MAX);
-	const int64_t count = action_note_next_number(&rest, INT32_MAX);
-	const char *down = action_note_next_text(&rest, LIST_SIZE, arena);
+	const int64_t down_ms = note_field_next_number(&rest, DURATION_MAX);
+	const int64_t count = note_field_next_number(&rest, INT32_MAX);
+	const char *down = note_field_next_text(&rest, LIST_SIZE, arena);
 	if (count == 0 || (down[0] == '\0' && note->down_ms > 0))
 		return;
 	note->down_ms = down_ms;
@@ -205,10 +145,10 @@ bool action_note_parse_end(const char *value, struct arena *arena, struct action
 	if (!text_has_prefix(value, VERSION))
 		return false;
 	const char *rest = value + strlen(VERSION);
-	if (action_note_next_number(&rest, ID_MAX) != note->id)
+	if (note_field_next_number(&rest, NOTE_FIELD_TIME_MAX) != note->id)
 		return false;
-	action_note_next(&rest, word, sizeof(word));
-	const int64_t took_ms = action_note_next_number(&rest, DURATION_MAX);
+	note_field_next(&rest, word, sizeof(word));
+	const int64_t took_ms = note_field_next_number(&rest, DURATION_MAX);
 	if (strcmp(word, outcomes[NOTE_OPEN].word) == 0) {
 		note->limit_ms = MAX(note->limit_ms, took_ms + ACTION_NOTE_EXPIRY_MS);
 		return true;

@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/same.h"
 #include "base/text.h"
@@ -24,6 +25,18 @@ bool problem_has_subject(const struct problem *problem, const char *subject)
 {
 	return same_or_any(subject, problem->subject) ||
 	       text_is_among(problem->aliases, problem->alias_count, subject);
+}
+
+int64_t problem_failing_percent(const struct problem *problem)
+{
+	const struct statement *s = &problem->statement;
+	return problem->of_clients && s->all > 0 ? (int64_t)MIN(s->some * 100 / s->all, 100) : 0;
+}
+
+/* It must have doubled, and grown by 10 points. */
+bool problem_fails_much_more(int64_t percent, int64_t acked_percent)
+{
+	return acked_percent > 0 && percent >= MAX(2 * acked_percent, acked_percent + 10);
 }
 
 const struct remedy_step *problem_command_step(const struct problem *problem)

@@ -105,15 +105,13 @@ static void html_report_put_sentence(FILE *out, const struct html_links *links,
 				     const struct item *item, int64_t now_ms)
 {
 	const struct problem *problem = item->cause;
-	struct bytes text = { 0 };
-	bytes_printf(&text, "%s%s", problem->text, AGE_NOTE(item->age, now_ms));
-	if (problem->acked_until_ms > 0) {
-		bytes_append_string(&text, " · ");
-		problem_ack_words(problem, now_ms, &text);
-	}
+	struct arena *arena = arena_new();
+	const char *known = arena_prefixed(arena, " · ", problem_card_known(item, now_ms, arena));
 	html_mark(out, mark_of_severity(live_incident_severity_of(item->problems, item->lead)));
-	html_linked(out, links, text.data);
-	bytes_done(&text);
+	html_linked(
+		out, links,
+		arena_printf(arena, "%s%s%s", problem->text, AGE_NOTE(item->age, now_ms), known));
+	arena_free(arena);
 }
 
 /* Writes a problem. One that is only information needs neither evidence nor a next step. */

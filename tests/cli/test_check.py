@@ -22,6 +22,7 @@ CIB = """<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" n
 
 # Sources of this machine are none of a test's.
 NOTHING = ("--pacemaker=off", "--corosync=off", "--haproxy=off")
+NOT_SHARED = "not shared with other operators: sharing needs a running Pacemaker"
 
 
 class Check(Case):
@@ -271,7 +272,7 @@ class Check(Case):
             self.assertEqual((result.returncode, result.stderr), (0, ""))
             return result.stdout
 
-        self.assertRegex(ack("node-offline", "--for=2h", "--by=ann"), r"^node-offline is acknowledged until \S+ by ann$")
+        self.assertRegex(ack("node-offline", "--for=2h", "--by=ann"), r"^node-offline is acknowledged until \S+ by ann\n" + NOT_SHARED + "\n$")
         self.assertRegex(ack("node-offline:n3", "--for=1h", "--by=bob"), r"^node-offline:n3 is acknowledged until")
         self.assertRegex(ack("node-offline:n3", "--for=0"),
                          r"^the acknowledgement of node-offline:n3 was removed; the acknowledgement of node-offline remains until \S+ by ann$")
@@ -329,7 +330,8 @@ class Check(Case):
             result = run("ack", what, "--for=1h", f"--pacemaker=file:{self.status('node-unclean')}",
                          env={"XDG_STATE_HOME": self.folder.name})
             self.assertEqual((result.returncode, result.stderr), (0, warning))
-            return result.stdout.splitlines()[1:]
+            self.assertEqual(result.stdout.splitlines()[-1], NOT_SHARED)
+            return result.stdout.splitlines()[1:-1]
 
         self.assertEqual(ack("node-unclean:node2", "holter: node-unclean:node2 is not active; did you mean node-unclean:node3?\n"),
                          ["no such problem is active; active with this code: node-unclean:node3"])
@@ -394,7 +396,7 @@ class Check(Case):
         env = {"XDG_STATE_HOME": self.folder.name}
         source = f"--pacemaker=file:{self.status('node-unclean')}"
         done = run("ack", "node-unclean:NODE3", "--for=1h", source, "--corosync=off", "--haproxy=off", env=env)
-        self.assertRegex(done.stdout, "^node-unclean:node3 is acknowledged until [^\n]*\n$")
+        self.assertRegex(done.stdout, f"^node-unclean:node3 is acknowledged until [^\n]*\n{NOT_SHARED}\n$")
 
     def test_clusters_and_services_share_a_state(self):
         state = os.path.join(self.folder.name, "state")

@@ -74,7 +74,7 @@ class Help(Case):
         found = sections("ack")
         self.assertEqual(list(found), ["Common options", "Examples", "Other options", "Cluster options", "General options", "Files"])
         self.assertEqual(options(found["Common options"]), ["--for", "--reason", "--list"])
-        self.assertEqual(options(found["Other options"]), ["--by"])
+        self.assertEqual(options(found["Other options"]), ["--read-only", "--by"])
         self.assertIn("--host", options(found["Cluster options"]))
         self.assertEqual(list(sections("do"))[:3], ["Common options", "Examples", "Commands"])
 

@@ -115,7 +115,7 @@ class Hosts(Do):
         self.assertEqual(self.holter("check", "--only=node-servers-down:app1").returncode, 1)
         self.assertIn("lb1", self.holter("fix", "node-servers-down:app1", "--preview").stdout)
         done = self.holter("ack", "node-servers-down:app1", "--for=1h")
-        self.assertEqual((done.stdout.count("\n"), done.stderr), (1, ""))
+        self.assertEqual((done.stdout.splitlines()[1:], done.stderr), (["not shared with other operators: sharing needs a running Pacemaker"], ""))
         self.assertEqual(self.holter("check", "--only=node-servers-down", "--honor-acks").returncode, 0)
 
 

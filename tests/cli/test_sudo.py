@@ -115,7 +115,8 @@ class Sudo(Do):
         lease = [call for call in calls if "--xpath=/cib/status" in call]
         self.assertTrue(lease and all(allows("HOLTER_ACT", call) for call in lease), lease)
         notes = [call for call in calls if call.startswith("attrd_updater --private ")]
-        self.assertEqual([allows("HOLTER_ACT", call) for call in notes], [True, True], notes)
+        self.assertEqual([call for call in notes if not allows("HOLTER_ACT", call)], [])
+        self.assertEqual(len([call for call in notes if "--name=holter-shared" not in call]), 2, notes)
         acts = [call for call in calls if not allows("HOLTER_READ", call) and call not in lease + notes]
         self.assertEqual(acts, [act.replace("\t", " ") for act in self.acts()])
         self.assertEqual(len(acts), 1)

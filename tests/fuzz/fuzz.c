@@ -80,6 +80,7 @@
 #include "model/network/facts.h"
 #include "model/network/keepalived.h"
 #include "model/quote.h"
+#include "model/shared_state.h"
 #include "model/units/log_ranking.h"
 #include "model/units/log_select.h"
 #include "model/world.h"
@@ -780,6 +781,27 @@ static void feed_job_of_cluster(const struct job_state *state, const char *text,
 	job_state_done(&copy);
 }
 
+/* The bytes are attrd_updater's output, and also a value. What was read can be changed and written. */
+static void feed_shared_state(const char *data, size_t len)
+{
+	struct arena *arena = arena_new();
+	struct bytes answer = { 0 };
+	bytes_append(&answer, data, len);
+	const char *newest = shared_state_find_newest(&answer, arena);
+	const struct shared_state state = shared_state_parse(
+		newest != NULL ? newest : arena_strndup(arena, data, len), arena);
+	const struct shared_change change = {
+		.code = "node-standby", .settings = "standby@n2", .from_epoch = 7, .to_epoch = 8
+	};
+	struct shared_state next = shared_state_apply(&state, &change, 1, arena);
+	next.revision = 1;
+	const char *value = shared_state_format(&next, arena);
+	if (shared_state_parse(value, arena).revision != 1 || strpbrk(value, "\"' <>&\n") != NULL)
+		fail("a shared state that was written cannot be read");
+	bytes_done(&answer);
+	arena_free(arena);
+}
+
 /* A state of a job is written so that it can be read again. The same bytes are a stage of the configuration, and a node's answer. */
 static void feed_jobs(const char *data, size_t len)
 {
@@ -1142,6 +1164,7 @@ static const struct {
 	{ "audit", feed_audit },
 	{ "clients", feed_clients },
 	{ "jobs", feed_jobs },
+	{ "shared-state", feed_shared_state },
 	{ "detect", feed_detect },
 	{ "split", feed_split },
 	{ "pcs-config", feed_pcs_config },

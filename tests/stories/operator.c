@@ -134,7 +134,7 @@ void operator_print_notes(const struct operator_log *log, const struct crm *crm,
 	struct arena *arena = arena_new();
 	for (int node = 0; node < STORY_NODES; node++) {
 		const struct operator_action *action = log->notes[node];
-		if (action == NULL)
+		if (action == NULL || !action_note_is_attribute(name))
 			continue;
 		const int until_s = action->outcome == NOTE_OPEN ? crm->now_s : action->until_s;
 		struct action_note note = {

@@ -16,6 +16,7 @@
 #include "model/excerpt.h"
 #include "model/live_incident.h"
 #include "model/reason.h"
+#include "model/shared_state.h"
 #include "model/trait.h"
 #include "support/scenes.h"
 #include "support/test.h"
@@ -134,10 +135,41 @@ static void a_stranger_gets_the_status_without_private_text(void **state)
 	scene_done(&w);
 }
 
+static void a_stranger_sees_a_shared_acknowledgment_without_its_reason(void **state)
+{
+	struct scene w;
+	scene_failing(&w);
+	const struct problem *cause = &live_incident_first(w.problems)->cause;
+	struct shared_entry ack = {
+		.from_ms = w.world.now_ms,
+		.until_ms = w.world.now_ms + 60000,
+		.user = "ann",
+		.reason = PRIVATE,
+		.what = arena_printf(w.arena, "%s:%s", cause->code, cause->subject),
+		.settings = "",
+		.harm = { SEVERITY_CRITICAL, 99, 0, 99 },
+	};
+	w.problems->shared = &(struct shared_state){ .revision = 1, .entries = &ack, .count = 1 };
+	assert_true(page_has(&w, false, "/cluster/openstack", "ack by ann (" PRIVATE ")"));
+	assert_true(page_has(&w, true, "/cluster/openstack", "ack by ann until"));
+	assert_false(page_has(&w, true, "/cluster/openstack", PRIVATE));
+	assert_false(page_has(&w, false, "/snapshot.json", PRIVATE));
+	assert_false(page_has(
+		&w, false, "/metrics",
+		arena_printf(w.arena, "subject=\"%s\",consequence=\"false\",acknowledged=\"true\"",
+			     cause->subject)));
+	assert_true(page_has(
+		&w, false, "/metrics",
+		arena_printf(w.arena, "subject=\"%s\",consequence=\"false\",acknowledged=\"false\"",
+			     cause->subject)));
+	scene_done(&w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_stranger_gets_the_status_without_private_text),
+		cmocka_unit_test(a_stranger_sees_a_shared_acknowledgment_without_its_reason),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

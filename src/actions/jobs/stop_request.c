@@ -8,9 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "actions/request.h"
+#include "actions/private_attribute.h"
 #include "base/arena.h"
-#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/io/timer.h"
@@ -20,7 +19,8 @@
 #include "engine/ask_daemon.h"
 #include "engine/engine.h"
 
-#define NAME_OPTION "--name=holter-job-stop"
+#define ATTRIBUTE   "holter-job-stop"
+#define NAME_OPTION ("--name=" ATTRIBUTE)
 #define POLL_MS     ((int64_t)1000)
 
 struct stop_request {
@@ -60,17 +60,9 @@ static void stop_request_set(void *user)
 	struct stop_request *stop = user;
 	const struct stop_request_options *o = &stop->options;
 	struct error err;
-	const char *const argv[] = { "attrd_updater", "--private", NAME_OPTION,
-				     arena_printf(stop->arena, "--update=%s", stop->owner), NULL };
-	const struct step step = {
-		.kind = STEP_TOOL,
-		.argv = arena_copy(stop->arena, argv, ARRAY_SIZE(argv), sizeof(*argv)),
-	};
-	if (action_request(&step, engine_source(o->engine, SECTION_PACEMAKER, NULL),
-			   engine_gate(o->engine), true, stop->arena, &stop->request, &err)) {
-		stop->request.cluster = engine_io_cluster(o->engine);
+	if (private_attribute_request(o->engine, ATTRIBUTE, stop->owner, NULL, stop->arena,
+				      &stop->request, &err))
 		stop->job = io_start(o->io, &stop->request, &callbacks, stop, &err);
-	}
 	if (stop->job == NULL)
 		o->done(o->user, err.text);
 }

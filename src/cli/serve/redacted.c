@@ -16,6 +16,7 @@
 #include "model/day.h"
 #include "model/live_incident.h"
 #include "model/reason.h"
+#include "model/shared_state.h"
 #include "model/units/error_text.h"
 
 /* In place of the quote: the kinds that a log line can prove, in holter's own words. */
@@ -116,6 +117,19 @@ static struct live_incidents *redacted_incidents(const struct live_incidents *wh
 	return all;
 }
 
+/* An operator has typed a reason for the team, and may have quoted anything in it. */
+static const struct shared_state *redacted_shared(const struct shared_state *whole,
+						  struct arena *arena)
+{
+	if (whole == NULL)
+		return NULL;
+	struct shared_state *state = arena_copy(arena, whole, 1, sizeof(*state));
+	state->entries = arena_copy(arena, whole->entries, whole->count, sizeof(*whole->entries));
+	for (size_t i = 0; i < state->count; i++)
+		state->entries[i].reason = "";
+	return state;
+}
+
 static const struct problems *redacted_problems(const struct problems *whole, struct arena *arena)
 {
 	if (whole == NULL)
@@ -125,6 +139,7 @@ static const struct problems *redacted_problems(const struct problems *whole, st
 	for (size_t i = 0; i < whole->count; i++)
 		redacted_problem(&items[i], arena);
 	problems->items = items;
+	problems->shared = redacted_shared(whole->shared, arena);
 	problems->groups = redacted_groups(whole, arena);
 	problems->incidents = redacted_incidents(live_incident_list(whole), arena);
 	problems->impact.cause = redacted_statement(whole->impact.cause, ENTITY_RESOURCE);

@@ -16,6 +16,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/item_impact.h"
 #include "diagnosis/wording/sentence.h"
+#include "report/problems/author.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/verdict.h"
 #include "ui/spacing.h"
@@ -114,6 +115,17 @@ static const char *wall_lines_short_impact(const struct item *item, struct arena
 	return impact == NULL ? NULL : impact_short(impact, arena);
 }
 
+/* Who has made an override with holter, if there is room. */
+static void wall_lines_add_owner(struct page *page, const struct item *item,
+				 const struct picture *picture, int indent, int end)
+{
+	const struct wall_line line = {
+		.label = "by", .label_role = ROLE_DIM, .indent = indent, .role = ROLE_TEXT
+	};
+	wall_lines_try(page, &line,
+		       author_owner(picture_cluster(picture), item->lead, picture->arena), end);
+}
+
 static void wall_lines_add_item(struct page *page, const struct item *item, enum role role,
 				const struct picture *picture, int end)
 {
@@ -134,6 +146,7 @@ static void wall_lines_add_item(struct page *page, const struct item *item, enum
 	if (users != NULL && !wall_lines_try(page, &line, users, impact_end))
 		wall_lines_try(page, &line, text_or(wall_lines_short_impact(item, arena), users),
 			       INT_MAX);
+	wall_lines_add_owner(page, item, picture, line.indent, end);
 	if (has_step)
 		wall_lines_add_step(page, item, picture, line.indent, end);
 }
@@ -179,12 +192,13 @@ static bool wall_lines_lists(const struct item *item, const struct wall_state *s
 	if (item->cause == state->lead.cause)
 		return false;
 	return item->severity > SEVERITY_INFO ||
-	       (item->cause->by_person && state->mark < MARK_BUSY);
+	       (state->mark < MARK_BUSY &&
+		(item->cause->by_person || problem_is_leftover(item->problems, item->cause)));
 }
 
-/* `more` are counted after it. */
+/* `more` are counted after it. Its acknowledgment and its owner must fit by line `end`. */
 static void wall_lines_add_other(struct page *page, const struct item *item, size_t more,
-				 bool is_old, const struct picture *picture)
+				 bool is_old, const struct picture *picture, int end)
 {
 	struct arena *arena = picture->arena;
 	const enum mark mark = mark_of_severity(item->severity);
@@ -194,13 +208,19 @@ static void wall_lines_add_other(struct page *page, const struct item *item, siz
 					.indent = SPACE_SIGN,
 					.role = is_dim ? ROLE_DIM : role_of_mark(mark) };
 	const char *age = wall_lines_age(item, picture);
+	const int64_t now_ms = picture->world->now_ms;
 	const char *tail = arena_printf(
 		arena, "%s%s%s", age[0] == '\0' ? "" : arena_printf(arena, " (%s)", age),
-		item->is_acked ? " · acknowledged" : "",
+		arena_prefixed(arena, " · ", problem_card_known_briefly(item, now_ms)),
 		more == 0 ? ""
 			  : arena_printf(arena, " · %zu more problem%s", more, text_plural(more)));
 	const struct statement statement = item_statement(item);
 	wall_lines_add_statement(page, &line, &statement, tail, (int)page->count + 1, arena);
+	const struct wall_line below = { .label = "", .indent = SPACE_SIGN, .role = ROLE_DIM };
+	const char *owner = author_owner(picture_cluster(picture), item->lead, arena);
+	wall_lines_try(page, &below, problem_card_known(item, now_ms, arena), end);
+	wall_lines_try(page, &below, owner == NULL ? NULL : arena_printf(arena, "by %s", owner),
+		       end);
 }
 
 static void wall_lines_add_ended(struct page *page, const struct world_cluster *wc,
@@ -238,7 +258,7 @@ void wall_lines_add_others(struct page *page, const struct wall_state *state,
 	for (size_t i = first; i < others.count && i < first + shown; i++)
 		wall_lines_add_other(page, (const struct item *)others.items + i,
 				     i + 1 == first + shown ? others.count - shown : 0,
-				     state->is_blind, picture);
+				     state->is_blind, picture, end - (int)(first + shown - i - 1));
 	if (state->mark < MARK_CRITICAL && (int)page->count < end)
 		wall_lines_add_ended(page, wc, picture, end);
 	vec_done(&others);

@@ -900,6 +900,8 @@ struct observation *history_observe_begin(struct history *history, const struct 
 	o->history = history;
 	o->cluster = cluster;
 	o->moment = (struct history_moment){ ++history->turn, history->observed_ms, now_ms };
+	if (history->first_ms == 0)
+		history->first_ms = now_ms;
 	history->observed_ms = now_ms;
 	return o;
 }

@@ -151,6 +151,7 @@ struct history {
 	bool is_continuous; /* a running holter keeps it, so the next look is seconds away */
 	uint64_t turn; /* number of observations */
 	uint64_t note_turn;
+	int64_t first_ms; /* this run's first observation, or 0 */
 	int64_t observed_ms; /* the last one, -1: none */
 	int64_t judged_ms; /* when problems were noted or confirmed last, -1: never */
 	struct clock_stamp saved; /* the next run finds a clock step by it */

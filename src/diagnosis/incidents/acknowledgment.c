@@ -16,9 +16,6 @@
 
 #define STAGES_MAX 8
 
-/* A share of failed requests is much worse if it has doubled, and grown by this many points. */
-#define WORSE_POINTS 10
-
 /* One for all subjects mutes a rule, and does not show that anybody knows of this fault. */
 static bool acknowledgment_mutes_rule(const struct history_ack *ack, const char *subject)
 {
@@ -73,10 +70,7 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 {
 	struct problem *p = &update->items[root->index];
 	struct live_ack *known = acknowledgment_find(it, p->acked_until_ms);
-	const int64_t percent =
-		p->of_clients && p->statement.all > 0
-			? (int64_t)MIN(p->statement.some * 100 / p->statement.all, 100)
-			: 0;
+	const int64_t percent = problem_failing_percent(p);
 	enum severity severity = p->severity;
 	if (root->index == it->lead)
 		severity = severity_worse(severity, live_incident_floor(update->after, it).current);
@@ -92,8 +86,7 @@ static void acknowledgment_limit(const struct incident_update *update, struct li
 		known->percent = MAX(known->percent, percent);
 		known->services = MAX(it->cost_count, live_incident_count_hit(it));
 	}
-	const bool fails_more = known->percent > 0 &&
-				percent >= MAX(2 * known->percent, known->percent + WORSE_POINTS);
+	const bool fails_more = problem_fails_much_more(percent, known->percent);
 	/* Whoever expects some errors has not accepted an outage. */
 	if (known->is_ahead)
 		known->is_outgrown |= p->of_clients && severity == SEVERITY_CRITICAL;

@@ -31,6 +31,7 @@
 #include "diagnosis/wording/impact.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/bundle.h"
+#include "model/network/action_note_list.h"
 #include "model/resource_problems.h"
 #include "model/visibility.h"
 
@@ -530,6 +531,8 @@ struct problems *problems_end(struct rule_context *ctx)
 	path_doubt_unseen(ctx->path);
 	problems->path = ctx->path;
 	problems->transition = ctx->work.transition;
+	problems->shared = action_note_list_shared(
+		ctx->cluster, ctx->acks == NULL ? 0 : ctx->acks->first_ms, problems->arena);
 	problems->application_since_ms = problems_date_applications(ctx, problems->items);
 	problems_find_leftovers(problems, problems->arena);
 	problems->held = ctx->held;

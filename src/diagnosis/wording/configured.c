@@ -17,6 +17,7 @@
 #include "base/secret.h"
 #include "base/text.h"
 #include "model/cib.h"
+#include "model/shared_state.h"
 
 /* Differences that are described; the others are counted. */
 #define DESCRIBED_MAX 3
@@ -36,7 +37,7 @@ static bool configured_is_pair(const struct configured_item *item)
 bool configured_is_meaningful(const char *attribute)
 {
 	return !text_has_prefix_of("#|master-|fail-count-|last-failure-|promotion-|lpa_|"
-				   "probe_complete|terminate|shutdown",
+				   "probe_complete|terminate|shutdown|" SHARED_STATE_ATTRIBUTE,
 				   attribute);
 }
 

@@ -48,7 +48,8 @@ static const struct {
 	{ RIGHTS_READ, "crm_simulate",
 	  "--run --output-as=xml --live-check --node-fail=[^ ]+( --quorum=false)?" },
 	{ RIGHTS_READ, "crm_resource", "--(why|constraints) --resource=[^ ]+ --output-as=xml" },
-	{ RIGHTS_READ, "attrd_updater", "--query --all --name=holter-(action|result|job-stop)" },
+	{ RIGHTS_READ, "attrd_updater",
+	  "--query --all --name=holter-(action|result|shared|job-stop)" },
 	{ RIGHTS_READ, "crmadmin", "--status=[^ ]+" },
 	{ RIGHTS_READ, "stonith_admin", "--history=\\* --verbose --output-as=xml" },
 	{ RIGHTS_STATUS, "corosync-qdevice-tool", "-sv" },
@@ -104,9 +105,9 @@ static const struct {
 	  "--xpath=/cib/"
 	  "status(\\[(not\\(string\\(@holter-lock\\)\\)|starts-with\\(@holter-lock,'[0-9a-f./"
 	  "]+'\\))\\])? --xml-text=<status holter-lock=\"[A-Za-z0-9._@/-]*\"/>" },
-	/* The notes of actions/announce.c. */
+	/* The notes of actions/announce.c, and the state of actions/share.c. */
 	{ RIGHTS_ACT, "attrd_updater",
-	  "--private --name=holter-(action|result) (--delete|--update=[A-Za-z0-9._@%,/-]+) "
+	  "--private --name=holter-(action|result|shared) (--delete|--update=[A-Za-z0-9._@%,/-]+) "
 	  "--node=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--(reboot|fence|confirm)=[^ ]+" },
 	{ RIGHTS_ACT, "stonith_admin", "--cleanup --history=[^ ]+" },

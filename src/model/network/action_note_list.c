@@ -16,6 +16,7 @@
 #include "model/cluster.h"
 #include "model/network/facts.h"
 #include "model/pacemaker.h"
+#include "model/shared_state.h"
 #include "model/snapshot.h"
 
 /* A cluster with more is not holter's work. */
@@ -98,6 +99,22 @@ const struct action_note *action_note_list_at_last_change(const struct action_no
 		if (llabs(after_ms) < ZONE_MAX_MS &&
 		    (after_ms + ZONE_MAX_MS) % ZONE_STEP_MS <= action_note_span_ms(note) + SKEW_MS)
 			return note;
+	}
+	return NULL;
+}
+
+const struct shared_state *action_note_list_shared(const struct cluster *cluster,
+						   int64_t watched_ms, struct arena *arena)
+{
+	for (size_t i = 0; i < cluster->snapshot->network_count; i++) {
+		const struct section *section = cluster->snapshot->network[i].section;
+		if (section == NULL || section->data.network->shared_state == NULL)
+			continue;
+		struct shared_state state =
+			shared_state_parse(section->data.network->shared_state, arena);
+		state.watched_ms = watched_ms;
+		state.epoch = shared_state_epoch(cluster);
+		return arena_copy(arena, &state, 1, sizeof(state));
 	}
 	return NULL;
 }

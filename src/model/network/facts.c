@@ -385,6 +385,7 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_NAMES("quiet-backend", quiet_backends) },
 	{ SCHEMA_LIST("action-note", notes, note_count, NAME(node), NAME(begun), TEXT(ended),
 		      BOOL(is_abandoned)) },
+	{ SCHEMA_LINE("shared-state", TEXT(shared_state)) },
 	{ SCHEMA_LIST("edit", edits, edit_count, WORD(program, program_words), NAME(file),
 		      TIME(at_ms), BOOL(is_loaded), TEXT(section), TEXT(was), TEXT(is)) },
 	{ .key = "stopped",

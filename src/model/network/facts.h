@@ -413,6 +413,7 @@ struct network_facts {
 	struct names quiet_backends;
 	const struct network_note *notes;
 	size_t note_count;
+	const char *shared_state; /* its attribute's value (model/shared_state.h), or NULL */
 };
 
 /* False if haproxy.cfg has an edit that the running HAProxy lacks. */

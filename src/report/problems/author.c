@@ -23,6 +23,7 @@
 #include "model/network/action_note_list.h"
 #include "model/override.h"
 #include "model/problem.h"
+#include "model/shared_state.h"
 #include "report/tables/cell.h"
 #include "report/tables/table.h"
 
@@ -207,6 +208,94 @@ static const struct event *author_find_action(const struct world_cluster *wc,
 	return NULL;
 }
 
+/* What is known of the last change of a problem's setting. */
+struct author_clues {
+	const struct problem *problem;
+	const char *name;
+	const struct event *event; /* or NULL */
+};
+
+/* Without `words` if the action cannot have caused the problem. */
+static struct author author_of_note(const struct author_clues *clues,
+				    const struct action_note *note, bool is_last_change,
+				    struct arena *arena)
+{
+	const struct problem *p = clues->problem;
+	const int64_t end_ms = note->id + action_note_span_ms(note);
+	if (!text_has_word(note->changed, clues->name) ||
+	    (p->since_ms >= 0 && !author_is_during(p, note->id, end_ms)) ||
+	    (clues->event != NULL && clues->event->wall_ms > end_ms + TOGETHER_MS))
+		return (struct author){ .words = NULL };
+	/* Somebody else may have undone and repeated it before holter looked. */
+	const bool is_sure = p->since_ms >= 0 || clues->event != NULL ||
+			     (author_is_configured(p) && is_last_change);
+	const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
+					 action_note_author(note, arena));
+	return (struct author){ .words = words, .action = words, .is_intended = is_sure };
+}
+
+static bool author_has_seen_recovery(const struct world_cluster *wc, const char *subject,
+				     int64_t since_ms)
+{
+	for (size_t i = 0; i < events_count(wc->events); i++) {
+		const struct event *event = events_newest(wc->events, i);
+		if (event->severity == SEVERITY_OK && event->wall_ms > since_ms &&
+		    strcmp(event->subject, subject) == 0)
+			return true;
+	}
+	return false;
+}
+
+static struct author author_of_override(const struct world_cluster *wc, struct author_clues clues,
+					const struct shared_entry *entry, struct arena *arena)
+{
+	const struct action_note note = { .id = entry->from_ms,
+					  .user = entry->user,
+					  .command = entry->what,
+					  .changed = entry->settings,
+					  .reason = entry->reason,
+					  .outcome = NOTE_DONE,
+					  .took_ms = entry->until_ms - entry->from_ms };
+	if (entry->kind != SHARED_OVERRIDE || !text_has_word(entry->settings, clues.name))
+		return (struct author){ .words = NULL };
+	/* The entry stays if another tool lifts the override, which somebody may then set again. */
+	const bool is_untouched = shared_state_is_untouched(wc->problems->shared, entry);
+	const struct old_value *change = clues.problem->change;
+	if (!is_untouched && change != NULL && change->at_ms > entry->until_ms + TOGETHER_MS)
+		return (struct author){ .words = NULL };
+	/* HAProxy dates a drain anew after a reload, or when the drained server has been restarted. A
+	 * new console dates a ban by the arrival of the CIB. */
+	struct problem undated = *clues.problem;
+	const int64_t found_ms = undated.since_ms - wc->problems->shared->watched_ms;
+	const bool is_misdated =
+		undated.about.kind == ENTITY_SERVER
+			? !author_has_seen_recovery(wc, undated.about.name, entry->until_ms)
+			: found_ms >= 0 && found_ms <= SHARED_STATE_LEARNING_MS;
+	if (is_misdated && undated.since_ms > entry->until_ms + TOGETHER_MS)
+		undated.since_ms = -1;
+	clues.problem = &undated;
+	return author_of_note(&clues, &note, is_untouched, arena);
+}
+
+/* The shared state outlasts the notes, but only has the actions that have ended. */
+static struct author author_of_notes(const struct world_cluster *wc,
+				     const struct author_clues *clues, struct arena *arena)
+{
+	const struct shared_state *shared = wc->problems->shared;
+	struct author author = { .words = NULL };
+	for (size_t i = 0; shared != NULL && i < shared->count && author.words == NULL; i++)
+		author = author_of_override(wc, *clues, &shared->entries[i], arena);
+	const struct action_notes notes = action_note_list(wc->cluster, arena);
+	const struct action_note *last = action_note_list_at_last_change(&notes, wc->cluster);
+	for (size_t i = 0; i < notes.count && !author.is_intended; i++) {
+		const struct action_note *note = &notes.items[i];
+		const struct author noted = author_of_note(clues, note, note == last, arena);
+		if (noted.words != NULL)
+			return noted;
+	}
+	return author;
+}
+
 /* The action with holter that has caused the problem. Without `words` if there is none. */
 static struct author author_of_action(const struct world_cluster *wc, const struct problem *p,
 				      struct arena *arena)
@@ -223,24 +312,19 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 	const struct event *event = author_find_action(wc, p, name);
 	if (event != NULL && event->logged != TIMELINE_ACTION)
 		return (struct author){ .words = NULL };
-	const struct action_notes notes = action_note_list(wc->cluster, arena);
-	for (size_t i = 0; i < notes.count; i++) {
-		const struct action_note *note = &notes.items[i];
-		const int64_t end_ms = note->id + action_note_span_ms(note);
-		if (!text_has_word(note->changed, name) ||
-		    (p->since_ms >= 0 && !author_is_during(p, note->id, end_ms)) ||
-		    (event != NULL && event->wall_ms > end_ms + TOGETHER_MS))
-			continue;
-		/* Somebody else may have undone and repeated it before holter looked. */
-		const bool is_sure = p->since_ms >= 0 || event != NULL ||
-				     (author_is_configured(p) &&
-				      action_note_list_at_last_change(&notes, wc->cluster) == note);
-		const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
-						 action_note_author(note, arena));
-		return (struct author){ .words = words, .action = words, .is_intended = is_sure };
-	}
+	const struct author noted =
+		author_of_notes(wc, &(struct author_clues){ p, name, event }, arena);
+	if (noted.words != NULL)
+		return noted;
 	const char *logged = event == NULL ? NULL : event_statement(event).state;
 	return (struct author){ .words = logged, .action = logged, .is_intended = event != NULL };
+}
+
+const char *author_setting(const struct world_cluster *wc, size_t problem, struct arena *arena)
+{
+	return author_is_intended(wc, problem)
+		       ? author_noted_name(wc, &wc->problems->items[problem], arena)
+		       : NULL;
 }
 
 struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena)

@@ -22,7 +22,10 @@ struct author {
 
 struct author author_find(const struct world_cluster *wc, size_t problem, struct arena *arena);
 
-/* Its `action`. `problem` may be PROBLEM_NO_CAUSE. */
+/* The override that is behind a problem, as in action_note.changed; or NULL. */
+const char *author_setting(const struct world_cluster *wc, size_t problem, struct arena *arena);
+
+/* The `action` of author_find(). `problem` may be PROBLEM_NO_CAUSE. */
 const char *author_owner(const struct world_cluster *wc, size_t problem, struct arena *arena);
 
 /* Both as one sentence: "root via crm_resource on ctl1; to see who was logged in: ssh ctl1 last". Or NULL. */

@@ -23,6 +23,7 @@
 #include "model/reason.h"
 #include "model/remedy.h"
 #include "report/problems/author.h"
+#include "report/problems/shared_ack.h"
 #include "report/tables/table.h"
 #include "report/tables/words.h"
 
@@ -31,15 +32,43 @@
 /* That of a new complaint. systemd's report of a failure has less. */
 #define EXPLAINING_SCORE (QUOTE_SCORE_NEW_WARNING + QUOTE_SCORE_STEP)
 
+static const char *problem_card_ack_words(const char *by, int64_t until_ms, int64_t now_ms,
+					  struct arena *arena)
+{
+	const bool is_soon = until_ms - now_ms < CLOCK_DAY_MS;
+	return arena_printf(arena, "ack by %s until %s", text_if_empty(by, "an operator"),
+			    CLOCK_LOCAL(until_ms, is_soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES));
+}
+
 const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena)
 {
-	struct bytes words = { 0 };
-	if (!item->is_acked)
-		return NULL;
-	if (item->lead == PROBLEM_NO_CAUSE)
+	if (item->is_acked && item->lead == PROBLEM_NO_CAUSE)
 		return "acknowledged";
-	problem_ack_words(&item->problems->items[item->lead], now_ms, &words);
-	return arena_take(arena, &words);
+	if (item->is_acked) {
+		const struct problem *lead = &item->problems->items[item->lead];
+		return problem_card_ack_words(lead->acked_by, lead->acked_until_ms, now_ms, arena);
+	}
+	const struct shared_entry *ack;
+	const enum shared_cover cover = shared_ack_find(item, now_ms, &ack);
+	if (cover == SHARED_COVERS_NOT)
+		return NULL;
+	const char *by = ack->reason[0] == '\0'
+				 ? ack->user
+				 : arena_printf(arena, "%s (%s)", ack->user, ack->reason);
+	const char *words = problem_card_ack_words(by, ack->until_ms, now_ms, arena);
+	if (cover == SHARED_COVERS)
+		return words;
+	return arena_printf(arena, "%s, given at %s, possibly for an earlier incident", words,
+			    CLOCK_LOCAL(ack->from_ms, CLOCK_DAY_MINUTES));
+}
+
+const char *problem_card_known_briefly(const struct item *item, int64_t now_ms)
+{
+	static const char *const words[] = { [SHARED_COVERS_NOT] = NULL,
+					     [SHARED_MAY_COVER] = "possibly acknowledged",
+					     [SHARED_COVERS] = "acknowledged" };
+	const struct shared_entry *ack;
+	return words[item->is_acked ? SHARED_COVERS : shared_ack_find(item, now_ms, &ack)];
 }
 
 /* Whether an event is about the subject of a problem: "batch" for "batch@node1", or its clone. */

@@ -51,3 +51,4 @@ const char *problem_card_step(const struct world_cluster *wc, size_t index, stru
 
 /* "ack by ann until 21:15"; NULL: nobody has acknowledged it. */
 const char *problem_card_known(const struct item *item, int64_t now_ms, struct arena *arena);
+const char *problem_card_known_briefly(const struct item *item, int64_t now_ms);

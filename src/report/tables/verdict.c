@@ -382,9 +382,11 @@ const char *verdict_line(const struct verdict *verdict, int columns, struct aren
 	const char *state = verdict_state(verdict, arena);
 	const char *others = item_counts(first->problems, first, arena);
 	const int kept = others[0] == '\0' ? 0 : text_width(" · ") + text_width(others);
-	const char *line =
-		arena_printf(arena, "%s  %s", state,
-			     item_headline(first, columns - text_width(state) - 2, arena));
+	const int room = columns - text_width(state) - 2;
+	const char *line = arena_printf(arena, "%s  %s", state, item_headline(first, room, arena));
+	const char *acked = verdict_append(line, verdict->ack, columns - kept, arena);
+	line = acked != line ? acked
+			     : verdict_append(line, verdict->brief_ack, columns - kept, arena);
 	if (!verdict->is_explained)
 		line = verdict_explain(line, first, columns - kept, arena);
 	line = verdict_append(line, others, columns, arena);

@@ -32,6 +32,8 @@ struct verdict {
 	const char *
 		earlier; /* the end of `text` if that says when users were hit before a calm moment; or NULL */
 	const char *unread; /* with `first`: what holter cannot see on some hosts; or NULL */
+	const char *ack; /* of `first`, for verdict_line(); or NULL */
+	const char *brief_ack; /* replaces it on a narrow screen */
 	bool is_explained; /* the reason and the impact of `first` are right below, so verdict_line() leaves them out */
 };
 

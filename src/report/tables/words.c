@@ -631,16 +631,6 @@ void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct byt
 		bytes_printf(out, " on %s", summary->change_origin);
 }
 
-void problem_ack_words(const struct problem *problem, int64_t now_ms, struct bytes *out)
-{
-	char until[32];
-	bool soon = problem->acked_until_ms - now_ms < CLOCK_DAY_MS;
-	clock_local(problem->acked_until_ms, soon ? CLOCK_MINUTES : CLOCK_DATE_MINUTES, until,
-		    sizeof(until));
-	bool named = !text_is_empty(problem->acked_by);
-	bytes_printf(out, "ack by %s until %s", named ? problem->acked_by : "an operator", until);
-}
-
 const char *problem_otherwise_words(const struct problem *problem, const char *command,
 				    struct arena *arena)
 {

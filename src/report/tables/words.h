@@ -275,10 +275,6 @@ struct field words_answered(const struct request_rates *rates);
 /* Appends when the configuration was changed last, by whom, with what and where, as far as that is told. */
 void change_words(const struct pcmk_summary *summary, int64_t now_ms, struct bytes *out);
 
-/* Appends "ack by anna until 14:05" (with its day where that is not within a day) in local time, for a problem
- * that somebody has acknowledged. */
-void problem_ack_words(const struct problem *problem, int64_t now_ms, struct bytes *out);
-
 /* What else a person can do about a problem that has such: "when the cause is fixed: crm_resource --cleanup -r vip". */
 const char *problem_otherwise_words(const struct problem *problem, const char *command,
 				    struct arena *arena);
