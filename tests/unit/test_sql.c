@@ -188,7 +188,7 @@ static void test_lag_is_a_close_lower_bound(void **state)
 {
 	for (int round = 0; round < 40; round++) {
 		const int64_t behind = (int64_t)pick(pick(4000) + 1);
-		struct trend_log log = { 0 };
+		struct trend_growth log = { 0 };
 		for (int64_t now = 4000; now <= 12000; now += 4)
 			trend_extend_log(&log, now, now - behind, now * 1000);
 		const struct datastore_lag lag = trend_measure_lag(&log, 12000 - behind, 12000000);

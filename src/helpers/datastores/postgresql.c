@@ -42,7 +42,7 @@ struct postgresql_memory {
 	int64_t recheck_ms; /* when to see whether it still wants a password */
 	char upstream[256]; /* the server names it only while it is connected */
 	struct trend_refusal refusal;
-	struct trend_log wal;
+	struct trend_growth wal;
 	struct trend_symptom waits;
 	struct trend_state limited;
 	struct trend_state paused;

@@ -56,9 +56,9 @@ int64_t trend_measure_pauses(struct trend_pauses *pauses, int64_t total_ms, int6
 }
 
 /* Drops the mark whose neighbors are closest in time, which costs the least precision. */
-static void trend_thin_log(struct trend_log *log)
+static void trend_thin_log(struct trend_growth *log)
 {
-	struct trend_mark *marks = log->marks;
+	struct trend_length *marks = log->marks;
 	size_t best = 1;
 	for (size_t i = 2; i + 1 < log->count; i++) {
 		if (marks[i + 1].at_ms - marks[i - 1].at_ms <
@@ -70,7 +70,7 @@ static void trend_thin_log(struct trend_log *log)
 		marks[i] = marks[i + 1];
 }
 
-void trend_extend_log(struct trend_log *log, int64_t end, int64_t slowest, int64_t now_ms)
+void trend_extend_log(struct trend_growth *log, int64_t end, int64_t slowest, int64_t now_ms)
 {
 	size_t kept = 0;
 	for (size_t i = 0; i < log->count; i++) {
@@ -83,10 +83,10 @@ void trend_extend_log(struct trend_log *log, int64_t end, int64_t slowest, int64
 		return;
 	if (log->count == ARRAY_SIZE(log->marks))
 		trend_thin_log(log);
-	log->marks[log->count++] = (struct trend_mark){ end, now_ms };
+	log->marks[log->count++] = (struct trend_length){ end, now_ms };
 }
 
-struct datastore_lag trend_measure_lag(const struct trend_log *log, int64_t position,
+struct datastore_lag trend_measure_lag(const struct trend_growth *log, int64_t position,
 				       int64_t due_ms)
 {
 	for (size_t i = 0; i < log->count && log->marks[i].at_ms < due_ms; i++) {

@@ -63,8 +63,8 @@ int64_t trend_measure_pauses(struct trend_pauses *pauses, int64_t total_ms, int6
 
 /* When a replication log reached which length. Servers tell only the age of the last applied
  * change, which also grows while nothing is written. */
-struct trend_log {
-	struct trend_mark {
+struct trend_growth {
+	struct trend_length {
 		int64_t end;
 		int64_t at_ms;
 	} marks[128];
@@ -72,10 +72,10 @@ struct trend_log {
 };
 
 /* `slowest` is the lowest position that any replica has now. */
-void trend_extend_log(struct trend_log *log, int64_t end, int64_t slowest, int64_t now_ms);
+void trend_extend_log(struct trend_growth *log, int64_t end, int64_t slowest, int64_t now_ms);
 
 /* The lag of a replica that lacks something from before `due_ms`. Its seconds are a lower bound. */
-struct datastore_lag trend_measure_lag(const struct trend_log *log, int64_t position,
+struct datastore_lag trend_measure_lag(const struct trend_growth *log, int64_t position,
 				       int64_t due_ms);
 
 /* A server logs each connection that it refuses for lack of slots. */
