@@ -5,6 +5,7 @@
 
 #include "views/matrix_trends.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -94,6 +95,7 @@ void matrix_trends_draw_header(const struct matrix *matrix, const struct matrix_
 	const char *end = wc->world != NULL && wc->world->past != NULL ? "then" : "now";
 	struct trend actions = trend_make(now_ms, TREND_SPAN_MS, layout->trends[0].graph_width);
 	service_trend_mark_actions(&actions, wc);
+	assert(layout->trend_count <= ARRAY_SIZE(headings));
 	for (size_t i = 0; i < layout->trend_count; i++) {
 		const struct matrix_trend_column *column = &layout->trends[i];
 		const char *heading = matrix->past == MATRIX_PAST_RUNS ? "RAN ON" : headings[i];
