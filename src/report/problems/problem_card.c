@@ -256,7 +256,7 @@ static void problem_card_add_steps(struct problem_card *card, const struct world
 		remedy_shown_line(wc->cluster, problem_otherwise_step(problem), arena);
 }
 
-/* The statement of a lost node goes on with the state of its fencing, so only the timing is missing. */
+/* The statement of an UNCLEAN node goes on with the state of its fencing, so only the timing is missing. */
 static void problem_card_move_fencing(struct problem_card *card, const struct item *item,
 				      struct arena *arena)
 {
@@ -304,7 +304,7 @@ static struct problem_card problem_card_make(const struct world_cluster *wc,
 		.step = "",
 	};
 	if (cause->id == PROBLEM_NODE_UNCLEAN && card.statement.why != NULL &&
-	    item->incident != NULL && item->incident->location.is_lost_node)
+	    item->incident != NULL)
 		problem_card_move_fencing(&card, item, arena);
 	if (!item->is_recovering)
 		card.observed = problem_card_observe(item, now_ms, arena);
