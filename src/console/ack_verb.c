@@ -22,20 +22,34 @@
 #include "report/problems/shared_ack.h"
 #include "views/view.h"
 
+/* They are shared one at a time, so that a later one replaces an earlier one. */
 struct ack_sharing {
 	struct arena *arena; /* has this struct */
-	struct share *share;
+	struct share_options options;
+	struct share *share; /* NULL while it waits for its turn */
 	struct engine *engine;
 	const char *result; /* for this user: "acknowledged until 21:15" */
+	struct ack_sharing *next;
 };
+
+static void ack_verb_drop_first(struct console_actions *act)
+{
+	struct ack_sharing *first = act->sharing;
+	act->sharing = first->next;
+	share_free(first->share);
+	arena_free(first->arena);
+}
 
 void ack_verb_stop_sharing(struct console_actions *act)
 {
-	if (act->sharing == NULL)
-		return;
-	share_free(act->sharing->share);
-	arena_free(act->sharing->arena);
-	act->sharing = NULL;
+	while (act->sharing != NULL)
+		ack_verb_drop_first(act);
+}
+
+static void ack_verb_begin_first(struct ack_sharing *first)
+{
+	if (first != NULL && first->share == NULL)
+		first->share = share_begin(&first->options);
 }
 
 static void ack_verb_on_shared(void *user, const char *failure)
@@ -48,7 +62,8 @@ static void ack_verb_on_shared(void *user, const char *failure)
 		screen_message(act->screen, "%s for all operators", sharing->result);
 		engine_refresh(sharing->engine);
 	}
-	ack_verb_stop_sharing(act);
+	ack_verb_drop_first(act);
+	ack_verb_begin_first(act->sharing);
 	display_redraw(act->display);
 }
 
@@ -56,22 +71,27 @@ static void ack_verb_share(struct console_actions *act, const struct world *worl
 			   const struct ack_request *ack, const char *result)
 {
 	struct arena *arena = arena_new();
-	struct ack_sharing *sharing = act->sharing = arena_alloc(arena, sizeof(*sharing));
+	struct engine *engine = display_engine(act->display, world->current);
 	const struct shared_entry like = { .from_ms = clock_wall_ms(),
 					   .until_ms = ack->until_ms,
 					   .user = ack->by,
 					   .reason = ack->reason };
-	*sharing = (struct ack_sharing){ .arena = arena,
-					 .engine = display_engine(act->display, world->current),
-					 .result = arena_strdup(arena, result) };
-	sharing->share = share_begin(&(struct share_options){
-		.io = display_io(act->display),
-		.engine = sharing->engine,
-		.change =
-			shared_ack_make(view_cluster(world), ack->code, ack->subject, like, arena),
-		.done = ack_verb_on_shared,
-		.user = act,
-	});
+	const struct ack_sharing sharing = {
+		.arena = arena,
+		.options = { .io = display_io(act->display),
+			     .engine = engine,
+			     .change = shared_ack_make(view_cluster(world), ack->code, ack->subject,
+						       like, arena),
+			     .done = ack_verb_on_shared,
+			     .user = act },
+		.engine = engine,
+		.result = arena_strdup(arena, result),
+	};
+	struct ack_sharing **end = &act->sharing;
+	while (*end != NULL)
+		end = &(*end)->next;
+	*end = arena_copy(arena, &sharing, 1, sizeof(sharing));
+	ack_verb_begin_first(act->sharing);
 }
 
 static bool ack_verb_run(void *user, struct screen *screen, const struct world *world, size_t count,
@@ -86,8 +106,6 @@ static bool ack_verb_run(void *user, struct screen *screen, const struct world *
 		return error_set(err, "no cluster data yet");
 	if (count < 2 || !num_duration_ms(arguments[1], &for_ms))
 		return error_set(err, "missing duration; usage: ack PROBLEM 4h [REASON]");
-	if (act->sharing != NULL)
-		return error_set(err, "the last acknowledgment is still being shared");
 	struct arena *arena = arena_new();
 	char *problem = arena_strdup(arena, arguments[0]);
 	struct ack_request ack = {

@@ -70,6 +70,13 @@ class Shared(Screen):
         own.press(b":ack node-standby:n1 2h new disk\r", b"for all operators")
         other.read_until(lambda _: "n1 is in standby · acknowledged" in other.screen() and "(new disk) until" in other.screen())
 
+    def test_a_console_takes_an_ack_while_it_shares_the_last_one(self):
+        self.put("standby")
+        own = self.open()
+        own.type(b":ack node-standby:n1 2h first\r:ack node-standby:n1 2h second\r")
+        own.read_until(lambda _: "n2" in self.copies() and "/second/" in self.get("attrd/holter-shared@n2"))
+        self.assertNotIn("/first/", self.get("attrd/holter-shared@n2"))
+
     def test_a_read_only_console_keeps_its_ack_to_itself(self):
         self.put("standby")
         own = self.open("--read-only")
