@@ -123,9 +123,10 @@ static bool announce_is_override(const struct step_change *change)
 }
 
 /* The overrides that the plan has left. The last step on each setting decides, except that a move
- * skips the removal of a constraint that is still needed. */
-static const char *announce_list_overrides(const struct plan *plan, const struct cib *cib,
-					   struct arena *arena)
+ * skips the removal of a constraint that is still needed. A long `changed` is cut, and what it lacks
+ * is left out, since no action could remove that from the shared state again. */
+static const char *announce_list_overrides(const struct plan *plan, const char *changed,
+					   const struct cib *cib, struct arena *arena)
 {
 	const struct step *steps = plan->steps.items;
 	const char *decided = "";
@@ -133,6 +134,8 @@ static const char *announce_list_overrides(const struct plan *plan, const struct
 	for (size_t i = plan->steps.count; i-- > 0;) {
 		const struct step_change *change = &steps[i].change;
 		const char *name = announce_name(change, arena);
+		if (!action_note_has(changed, "", name))
+			continue;
 		if (change->kind == CHANGE_UNCONSTRAIN && cib != NULL &&
 		    FIND_BY(cib->constraints, cib->constraint_count, id, name) != NULL)
 			continue;
@@ -496,7 +499,7 @@ static void announce_share(void *user)
 		.what = note->verb == ACTION_UNDO
 				? arena_printf(a->arena, "%s %s", note->command, note->object)
 				: note->command,
-		.settings = announce_list_overrides(a->plan, cluster->cib, a->arena),
+		.settings = announce_list_overrides(a->plan, note->changed, cluster->cib, a->arena),
 		.epoch = shared_state_epoch(cluster),
 	};
 	a->share = share_begin(&(struct share_options){

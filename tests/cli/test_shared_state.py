@@ -131,6 +131,20 @@ class Shared(Screen):
         self.put("epoch", "9\n")
         self.assertRegex(self.holter("status", env=self.bob), r"by possibly \S+ with holter: standby n1")
 
+    def test_an_action_with_more_settings_than_its_note_holds_is_shared_once(self):
+        balancer = self.balancer
+
+        class Backends:
+            def __str__(self):
+                names = (f"{'app' * 30}{n}" for n in range(30))
+                return "".join(f"{name},n1,0,{balancer.state},1,2,\n{name},n2,0,UP,1,2,\n{name},BACKEND,0,UP,1,1,\n" for name in names)
+
+        balancer.more, balancer.sessions = Backends(), 0
+        done = self.do("evacuate", "n1", "--yes=n1")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(self.get("attrd/holter-shared@n2").count("/override/"), 1)
+        self.assertIn("standby@n1", self.get("attrd/holter-shared@n2"))
+
     def test_a_recording_has_it(self):
         self.put("standby")
         self.holter(*ACK)
