@@ -58,7 +58,7 @@ void details_trend_of_event(struct details *d, const struct subject *subject)
 	const struct tile_set services = tile_services(d->wc, d->now_ms, d->arena);
 	for (size_t i = 0, count = 0; i < services.count && count < PLOTS_MOST; i++) {
 		struct trend during = { event->wall_ms, lasted_ms, .count = 1 };
-		service_trend_fill(&during, d->wc, services.items[i].name, d->now_ms);
+		service_trend_mark_outages(&during, d->wc, services.items[i].name, d->now_ms);
 		if (during.buckets[0].mark == TREND_UNMARKED)
 			continue;
 		details_trend_since(d, services.items[i].name, event->wall_ms);
