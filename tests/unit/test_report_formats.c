@@ -112,6 +112,56 @@ static void a_service_with_known_requests_has_charts(void **state)
 	history_free(history);
 }
 
+static void a_chart_marks_the_actions_of_its_half_hour(void **state)
+{
+	static const struct {
+		int minutes_ago;
+		enum timeline_kind logged;
+		bool is_marked;
+	} cases[] = {
+		{ 10, TIMELINE_ACTION, true },
+		{ 29, TIMELINE_ACTION, true },
+		{ 40, TIMELINE_ACTION, false },
+		{ 10, TIMELINE_KIND_COUNT, false },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct made_world made = { 0 };
+		struct event_list list = { 0 };
+		struct history *history = history_new();
+		struct events *events = events_new();
+		struct builder *builder = builder_new();
+		builder_haproxy(builder, "lb");
+		builder_row(builder, HAP_BACKEND, "shop", "BACKEND", "UP");
+		made_world_add(&made, "busy", builder, NULL);
+		made.clusters[0].history = history;
+		made.clusters[0].events = events;
+		trend_log_add(&request_meters_get(history, HAP_BACKEND, "shop")->log,
+			      made.world.now_ms, (struct trend_counts){ 10000, 200, 0, 200, 1600 });
+		event_list_add(&list, EVENT_CLUSTER, SEVERITY_INFO, "", "move")->logged =
+			cases[i].logged;
+		events_add(events, &list, NULL,
+			   made.world.now_ms - cases[i].minutes_ago * CLOCK_MINUTE_MS);
+		char *text = report_text(&made.world, "html");
+		/* A minute is 4 units wide, and the last bucket begins at 118. */
+		char mark[64];
+		snprintf(mark, sizeof(mark), "<path class=\"action\" d=\"M%d -2h2V",
+			 118 - 4 * cases[i].minutes_ago);
+		size_t count = 0;
+		for (const char *at = text; (at = strstr(at, "<path class=\"action\"")) != NULL;
+		     at++) {
+			assert_true(text_has_prefix(at, mark));
+			count++;
+		}
+		/* Each measure has a chart in the service's row, and one in its details. */
+		assert_int_equal(count, cases[i].is_marked ? 2 * TREND_MEASURE_COUNT : 0);
+		free(text);
+		event_list_done(&list);
+		events_free(events);
+		made_world_done(&made);
+		history_free(history);
+	}
+}
+
 /* HAProxy can count a request as lost in two ways. */
 static void requests_are_never_fewer_than_none(void **state)
 {
@@ -193,6 +243,7 @@ int main(void)
 		cmocka_unit_test(hostile_strings_are_clean_in_each),
 		cmocka_unit_test(an_unread_cluster_is_written_as_unknown),
 		cmocka_unit_test(a_service_with_known_requests_has_charts),
+		cmocka_unit_test(a_chart_marks_the_actions_of_its_half_hour),
 		cmocka_unit_test(requests_are_never_fewer_than_none),
 		cmocka_unit_test(related_events_are_one_group),
 	};
