@@ -76,7 +76,7 @@ TARGETS = [
     Target("history", "history", ["history/*"], ["diagnosis/changes/file_read.c", "diagnosis/changes/file_save.c", "base/fields.c"], 80),
     Target("audit", "audit", ["audit/*"], ["history/timeline/audit_read.c"], 75),
     Target("jobs", "jobs", ["jobs/*"], ["actions/jobs/state.c"], 60),
-    Target("shared-state", "shared-state", ["shared-state/*"], ["model/shared_state.c", "model/note_field.c"], 70),
+    Target("shared-state", "shared-state", ["shared-state/*"], ["model/shared_state.c", "model/note_field.c"], 85),
     Target("settled", "settled", ["cib/*", "status/*", "lab/*/cib.xml"], ["history/archives/settled.c"], 70),
     Target("messages", "messages", ["messages/*"], ["cli/serve/messages_file.c", "base/fields.c"], 57),
     Target("recorded-cib", "recorded-cib", ["cib/*", "status/*", "lab/*/cib.xml"], ["history/recording/cib.c"], 85),
