@@ -35,7 +35,7 @@
 #include "model/override.h"
 
 /* The CIB is read after the status that has proved the action, and its epoch is worth a short wait. */
-#define CIB_WAIT_MS 1500
+#define CIB_WAIT_MS 5000
 #define CIB_LOOK_MS 25
 
 /* Longer lists are cut anyway, and would take quadratic time. */
