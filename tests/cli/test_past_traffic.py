@@ -5,6 +5,7 @@
 
 import datetime
 import re
+import shutil
 
 import cli_case
 from test_console import Terminal
@@ -87,6 +88,15 @@ class PastTraffic(Recorded):
         self.record(haproxy(0), haproxy(0, source=OTHER_HAPROXY), *own, *((*record[:2], OTHER_HAPROXY, record[3]) for record in own))
         web, = self.json("report", self.recording)["traffic"]
         self.assertEqual([sum(step[k] for step in web["steps"]) for k in range(2)], [300000, 6000])
+
+    def test_requests_that_were_lost_with_an_haproxy_are_unknown_and_not_zero(self):
+        standby = [(*record[:2], OTHER_HAPROXY, record[3]) for record in old_counters([], [0, 0, 3000, 3000])]
+        for active, rates in ([3000], [10, None, 10, 10]), ([3000, 0, 0, 0], [10, 0, 10, 10]):
+            self.record(haproxy(0), haproxy(0, source=OTHER_HAPROXY), *old_counters([], active), *standby, seconds=1200)
+            web, = self.json("report", self.recording)["recent_traffic"]
+            middles = web["steps"][-35::10]
+            self.assertEqual([1000 * requests / ms if ms else None for ms, requests, *_ in middles], rates)
+            shutil.rmtree(self.recording)
 
 
 if __name__ == "__main__":

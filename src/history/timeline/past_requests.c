@@ -32,7 +32,7 @@ struct old_proxy {
 	struct vec windows; /* struct window */
 	struct vec minutes; /* struct failed_requests: the errors, still without their requests */
 	struct vec bursts; /* struct failed_requests */
-	bool is_diagnosed;
+	enum traffic_era era;
 	struct request_sum usual;
 	double tolerated;
 };
@@ -132,7 +132,7 @@ static void past_requests_take_rows(void *user, const char *haproxy, const struc
 		if (row->era == TRAFFIC_WITH_SERIES || strcmp(row->name, "FRONTEND") == 0)
 			continue;
 		struct old_proxy *proxy = past_requests_get(r, haproxy, row->proxy);
-		proxy->is_diagnosed = row->era == TRAFFIC_WITH_DIAGNOSIS;
+		proxy->era = row->era;
 		if (row->counts[TRAFFIC_REQUESTS] < 0)
 			past_requests_add_errors(proxy, row);
 		else if (strcmp(row->name, "BACKEND") == 0)
@@ -244,7 +244,8 @@ static void past_requests_narrow(struct failed_requests *first, const struct fai
 static void past_requests_judge_minutes(struct old_proxy *proxy, const struct numbers_taker *taker)
 {
 	const struct failed_requests *bursts = proxy->bursts.items;
-	const bool needs_requests = proxy->windows.count > 0 || proxy->is_diagnosed;
+	const bool needs_requests =
+		proxy->windows.count > 0 || proxy->era == TRAFFIC_WITH_DIAGNOSIS;
 	size_t at = 0;
 	int64_t alarm_ms = 0;
 	VEC_FOREACH (struct failed_requests, minute, &proxy->minutes) {
@@ -320,8 +321,9 @@ static void past_requests_pass_counts(const struct old_proxy *proxy,
 				      const struct numbers_taker *taker)
 {
 	VEC_FOREACH (const struct window, w, &proxy->windows) {
-		const struct traffic row = request_lines_make_count(
-			proxy->name, w->to_ms - w->sum.ms, w->to_ms, w->sum.all, w->sum.failed);
+		struct traffic row = request_lines_make_count(proxy->name, w->to_ms - w->sum.ms,
+							      w->to_ms, w->sum.all, w->sum.failed);
+		row.era = proxy->era;
 		if (!w->is_partial)
 			taker->traffic(taker->user, proxy->haproxy, &row, 1);
 	}

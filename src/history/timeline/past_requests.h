@@ -17,6 +17,7 @@ struct past_requests {
 };
 
 /* Passes what was recorded in a span, in no order: to `traffic` the rows with TRAFFIC_ENDED and
- * TRAFFIC_FAILED, and to `failed` the warnings and critical alarms. */
+ * TRAFFIC_FAILED, and to `failed` the warnings and critical alarms. Without a series, the rows of a
+ * proxy in one HAProxy come together, the oldest first. */
 void past_requests_read(const struct past_requests *requests, int64_t from_ms, int64_t to_ms,
 			const struct numbers_taker *taker);

@@ -6,13 +6,18 @@
 
 #include "history/timeline/past_trends.h"
 
+#include <stdlib.h>
 #include <sys/param.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/map.h"
+#include "base/same.h"
 #include "history/archives/saved_history.h"
 #include "history/recording/request_log.h"
+
+/* Without a series, each HAProxy's counters were recorded this often. */
+#define WINDOW_MS (5 * CLOCK_MINUTE_MS)
 
 /* A count or an alarm. */
 struct past_span {
@@ -28,6 +33,8 @@ struct past_proxy {
 	struct vec
 		counts; /* struct past_span; those of earlier releases overlap, one for each HAProxy */
 	struct vec alarms; /* struct past_span */
+	struct vec stops; /* int64_t: the ends of counts with requests that have no successor */
+	const char *stopped; /* the HAProxy of the last count, if that is in `stops`; borrowed */
 };
 
 struct past_reading {
@@ -47,13 +54,31 @@ static struct past_proxy *past_trends_get(struct past_reading *reading, const ch
 	return proxy;
 }
 
-static void past_trends_take_counts(void *user, UNUSED const char *haproxy,
-				    const struct traffic *rows, size_t count)
+/* The counts of one HAProxy arrive together, in order of time. */
+static void past_trends_note_stop(struct past_proxy *proxy, const char *haproxy,
+				  const struct traffic *row)
 {
-	for (const struct traffic *row = rows; row < rows + count; row++)
-		VEC_ADD(&past_trends_get(user, row->proxy)->counts, struct past_span, row->from_ms,
-			row->to_ms, (double)row->counts[TRAFFIC_ENDED],
-			(double)row->counts[TRAFFIC_FAILED], row->counts[TRAFFIC_RESPONSE_MS]);
+	struct vec *stops = &proxy->stops;
+	if (row->era == TRAFFIC_WITH_SERIES)
+		return;
+	if (same_text(proxy->stopped, haproxy) &&
+	    llabs(*(int64_t *)vec_last(stops, sizeof(int64_t)) - row->from_ms) <= CLOCK_SECOND_MS)
+		stops->count--;
+	proxy->stopped = row->counts[TRAFFIC_ENDED] > 0 ? haproxy : NULL;
+	if (proxy->stopped != NULL)
+		VEC_PUSH(stops, int64_t, row->to_ms);
+}
+
+static void past_trends_take_counts(void *user, const char *haproxy, const struct traffic *rows,
+				    size_t count)
+{
+	for (const struct traffic *row = rows; row < rows + count; row++) {
+		struct past_proxy *proxy = past_trends_get(user, row->proxy);
+		VEC_ADD(&proxy->counts, struct past_span, row->from_ms, row->to_ms,
+			(double)row->counts[TRAFFIC_ENDED], (double)row->counts[TRAFFIC_FAILED],
+			row->counts[TRAFFIC_RESPONSE_MS]);
+		past_trends_note_stop(proxy, haproxy, row);
+	}
 }
 
 static void past_trends_take_alarm(void *user, UNUSED const char *haproxy,
@@ -101,6 +126,18 @@ static double past_trends_add_alarms(struct trend *trend, const struct past_span
 	return left < 1 ? 0 : left;
 }
 
+/* An HAProxy that is lost or reloaded takes its last requests with it. The counts of the others
+ * would then show too few, or none. A longer bucket still has most of them. */
+static void past_trends_clear_stops(struct trend *trend, const struct vec *stops)
+{
+	VEC_FOREACH (const int64_t, stop_ms, stops) {
+		const int64_t from_ms = *stop_ms + trend->step_ms / 2;
+		for (int i = MAX(trend_find(trend, from_ms), 0);
+		     i < trend_find(trend, from_ms + WINDOW_MS); i++)
+			trend->buckets[i].counts = (struct trend_counts){ 0 };
+	}
+}
+
 static void past_trends_fill(struct trend *trend, const struct past_proxy *proxy, int64_t until_ms)
 {
 	int64_t seen_ms = INT64_MIN;
@@ -123,6 +160,8 @@ static void past_trends_fill(struct trend *trend, const struct past_proxy *proxy
 			  (struct trend_counts){ .seen_ms = (float)(to_ms - seen_ms) });
 		seen_ms = MAX(seen_ms, to_ms);
 	}
+	if (trend->step_ms <= WINDOW_MS)
+		past_trends_clear_stops(trend, &proxy->stops);
 }
 
 struct day_trends past_trends_read(const struct numbers_source *counters, const struct trend *empty,
@@ -147,6 +186,7 @@ struct day_trends past_trends_read(const struct numbers_source *counters, const 
 		all.count += trend_peak(&own->trend, TREND_REQUESTS) >= 0;
 		vec_done(&proxy->counts);
 		vec_done(&proxy->alarms);
+		vec_done(&proxy->stops);
 	}
 	vec_done(&reading.proxies);
 	map_done(&reading.indexes);
