@@ -505,6 +505,31 @@ static void strays_count_from_before_their_error_page_was_known(UNUSED void **st
 	done(&r);
 }
 
+/* Ten requests come each second, also while HAProxy cannot be read. */
+static void requests_from_an_absence_are_spread_over_it(UNUSED void **state)
+{
+	struct recorder r;
+	int64_t all = 0;
+	begin_polls(&r);
+	for (int at_s = 2; at_s <= 900; at_s += 2) {
+		if (at_s <= 130 || at_s >= 600) {
+			poll_at(&r, at_s, &(struct counters){ .served = 10 * at_s });
+			continue;
+		}
+		r.now_ms += POLL_MS;
+		request_log_tick(&r.log, r.now_ms, read_back, &r);
+	}
+	sum_alarms(&r, SEVERITY_CRITICAL);
+	VEC_FOREACH (const struct traffic, row, &r.counts) {
+		assert_in_range(row->counts[TRAFFIC_ENDED], 1, (row->to_ms - row->from_ms) / 100);
+		if (row->from_ms >= 600000)
+			assert_in_range(row->to_ms - row->from_ms, 1, CLOCK_MINUTE_MS);
+		all += row->counts[TRAFFIC_ENDED];
+	}
+	assert_in_range(all, 8960, 8980);
+	done(&r);
+}
+
 static void each_request_is_counted_once(UNUSED void **state)
 {
 	for (unsigned seed = 1; seed <= 50; seed++) {
@@ -675,6 +700,7 @@ int main(void)
 		cmocka_unit_test(time_without_polls_is_no_part_of_an_alarm),
 		cmocka_unit_test(no_record_is_later_than_an_unsaved_outage),
 		cmocka_unit_test(strays_count_from_before_their_error_page_was_known),
+		cmocka_unit_test(requests_from_an_absence_are_spread_over_it),
 		cmocka_unit_test(each_request_is_counted_once),
 		cmocka_unit_test(backends_that_come_and_go_are_counted_but_not_kept),
 		cmocka_unit_test(services_share_the_cache_hits_and_keep_their_alarms),

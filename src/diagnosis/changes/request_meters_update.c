@@ -431,7 +431,8 @@ static void request_meters_add_increase(struct history_row *const *rows,
 		more->counted_ms = reading->is_reloaded && reading->uptime_ms >= 0
 					   ? reading->uptime_ms + CLOCK_SECOND_MS / 2
 					   : more->ms;
-	meter->timing.seen_ms = MAX(meter->timing.seen_ms, (float)more->ms);
+	if (has_clients)
+		meter->timing.seen_ms = MAX(meter->timing.seen_ms, (float)more->ms);
 	if (more->timing.requests > 0)
 		request_meters_add_timing(own, more->timing.requests);
 	request_series_merge(&meter->round, more);
@@ -694,7 +695,7 @@ static void request_meters_log_round(struct request_meter *meter, const struct s
 	if (counts.seen_ms > unlogged_ms + TALLY_GAP_MS ||
 	    (meter->ended.all == 0 && request_meters_has_lost_carrier(meter, snapshot)))
 		return;
-	counts.seen_ms = MIN(counts.seen_ms, unlogged_ms);
+	counts.seen_ms = MIN(MAX(counts.seen_ms, (float)meter->round.ms), unlogged_ms);
 	counts.requests = (float)meter->ended.all;
 	counts.failed = (float)meter->ended.failed;
 	trend_log_add(&meter->log, meter->seen_ms, counts);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
 #include "diagnosis/changes/request_meters.h"
@@ -30,6 +31,7 @@ struct logged_proxy {
 	int64_t seen_ms; /* of its last round */
 	uint64_t haproxy;
 	struct request_sum ended; /* since the counts were written */
+	bool is_overdue; /* some of those are from before that */
 	int64_t timed; /* of those, the requests with a response time … */
 	double response_ms; /* … and the sum of their times */
 	struct failed_requests open; /* the current part of its alarm, up to the last failure */
@@ -205,6 +207,18 @@ static int64_t request_log_mean_ms(const struct logged_proxy *proxy)
 	return proxy->timed <= 0 ? -1 : (int64_t)(proxy->response_ms / (double)proxy->timed + 0.5);
 }
 
+/* An HAProxy that can be read again has the requests of its whole absence, which began at `from_ms`.
+ * In the usual span, they would be a spike. */
+static void request_log_note_overdue(struct request_log *log, struct logged_proxy *proxy,
+				     int64_t from_ms)
+{
+	const int64_t overdue_ms = log->counted_ms - MAX(from_ms, log->begun_ms);
+	if (overdue_ms <= SOON_MS)
+		return;
+	proxy->is_overdue = true;
+	log->overdue_ms = MAX(log->overdue_ms, overdue_ms);
+}
+
 void request_log_add(struct request_log *log, const struct request_meter *meter, int64_t read_ms)
 {
 	struct logged_proxy *proxy = request_log_get(log, meter);
@@ -213,6 +227,7 @@ void request_log_add(struct request_log *log, const struct request_meter *meter,
 	if (meter->series.type == HAP_BACKEND && proxy->seen_ms != 0) {
 		proxy->ended.all = MIN(proxy->ended.all + meter->ended.all, SERVED_MOST);
 		proxy->ended.failed = MIN(proxy->ended.failed + meter->ended.failed, SERVED_MOST);
+		request_log_note_overdue(log, proxy, now_ms - (int64_t)meter->timing.seen_ms);
 		request_log_add_timing(proxy, meter);
 	}
 	request_log_follow(proxy, meter, now_ms);
@@ -275,16 +290,20 @@ static bool request_log_are_counts_due(const struct request_log *log, int64_t no
 static void request_log_write_counts(struct request_log *log, int64_t now_ms, bool is_due,
 				     request_log_write_fn *write, void *user)
 {
-	struct bytes text = { 0 };
+	const int64_t usual_ms = request_log_uncounted_ms(log, now_ms);
+	const int64_t spans_ms[] = { usual_ms, usual_ms + log->overdue_ms };
+	struct bytes texts[2] = { { 0 } }; /* for each span */
 	for (size_t i = 0; i < log->proxies.count; i++) {
 		struct logged_proxy *proxy = log->proxies.items[i];
 		if (!is_due && !proxy->is_forgotten)
 			continue;
 		if (proxy->ended.all + proxy->ended.failed > 0)
-			request_lines_put_count(&text, request_log_uncounted_ms(log, now_ms),
-						proxy->open.proxy, proxy->ended.all,
-						proxy->ended.failed, request_log_mean_ms(proxy));
+			request_lines_put_count(&texts[proxy->is_overdue],
+						spans_ms[proxy->is_overdue], proxy->open.proxy,
+						proxy->ended.all, proxy->ended.failed,
+						request_log_mean_ms(proxy));
 		proxy->ended = (struct request_sum){ 0 };
+		proxy->is_overdue = false;
 		proxy->timed = 0;
 		proxy->response_ms = 0;
 		if (proxy->is_forgotten || now_ms - proxy->seen_ms > REQUEST_LOG_LATE_MS)
@@ -293,12 +312,16 @@ static void request_log_write_counts(struct request_log *log, int64_t now_ms, bo
 	keyed_compact(&log->proxies);
 	if (is_due) {
 		log->counted_ms = now_ms;
-		log->pause_ms = MAX((int64_t)text.len * TRAFFIC_MS_PER_BYTE, CLOCK_MINUTE_MS);
+		log->overdue_ms = 0;
+		log->pause_ms = MAX((int64_t)(texts[0].len + texts[1].len) * TRAFFIC_MS_PER_BYTE,
+				    CLOCK_MINUTE_MS);
 		log->pause_ms = MIN(log->pause_ms, REQUEST_LOG_LATE_MS - SOON_MS);
 	}
-	if (text.len > 0)
-		write(user, 0, &text);
-	bytes_done(&text);
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		if (texts[i].len > 0)
+			write(user, 0, &texts[i]);
+		bytes_done(&texts[i]);
+	}
 }
 
 void request_log_tick(struct request_log *log, int64_t now_ms, request_log_write_fn *write,

@@ -23,6 +23,7 @@ struct request_meter;
 struct request_log {
 	int64_t begun_ms;
 	int64_t counted_ms; /* when the counts were last written */
+	int64_t overdue_ms; /* how far some of the unwritten counts reach back before that */
 	int64_t pause_ms; /* until they are written again */
 	int64_t save_ms; /* when the outages that go on are written again, at the latest */
 	/* Set it after writing any other record. Readers take the time up to the last record for
