@@ -25,6 +25,8 @@
 #define QUIET_MS  (15 * CLOCK_MINUTE_MS)
 #define CLOSE_MS  2000
 #define SETTLE_MS 24000
+/* A recorder writes HAProxy's counters at most this often. */
+#define COUNTS_MS (5 * CLOCK_MINUTE_MS)
 /* The seed moves each incident by up to this. */
 #define SPREAD_MS (25 * CLOCK_MINUTE_MS)
 
@@ -69,15 +71,25 @@ static int demo_past_load(int64_t now_ms)
 	return loads[atoi(CLOCK_LOCAL(now_ms, CLOCK_MINUTES)) % 24];
 }
 
+/* For the trends, counters are also recorded just before a change, since a lost node takes them with
+ * it, and soon after one. */
+static int64_t demo_past_find_pause_ms(const struct days *days, int64_t left_ms)
+{
+	const int64_t calm_ms = days->now_ms - days->changed_ms;
+	if (demo_is_busy(days->demo) || calm_ms < SETTLE_MS || left_ms <= CLOSE_MS)
+		return MIN(CLOSE_MS, left_ms);
+	const int64_t pause_ms = calm_ms < COUNTS_MS ? COUNTS_MS : QUIET_MS;
+	return left_ms - CLOSE_MS < pause_ms + COUNTS_MS ? left_ms - CLOSE_MS : pause_ms;
+}
+
 /* Advances to the next reading or incident. Records a mark each minute, as a recorder does. */
 static void demo_past_pass_time(struct days *days)
 {
-	bool is_close = demo_is_busy(days->demo) || days->now_ms - days->changed_ms < SETTLE_MS;
-	int64_t until_ms = days->now_ms + (is_close ? CLOSE_MS : QUIET_MS);
-	if (days->next < 2 * ARRAY_SIZE(incidents) &&
-	    until_ms > days->times_ms[days->next / 2][days->next % 2])
-		until_ms = days->times_ms[days->next / 2][days->next % 2];
-	until_ms = MIN(until_ms, days->end_ms);
+	const int64_t next_ms = days->next < 2 * ARRAY_SIZE(incidents)
+					? days->times_ms[days->next / 2][days->next % 2]
+					: days->end_ms;
+	const int64_t until_ms =
+		days->now_ms + demo_past_find_pause_ms(days, next_ms - days->now_ms);
 	while (days->now_ms < until_ms) {
 		days->now_ms = MIN(until_ms, days->now_ms + CLOCK_MINUTE_MS);
 		demo_recorder_tick(days->recorder, demo_past_now(days));
