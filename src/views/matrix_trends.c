@@ -27,6 +27,7 @@
 
 #define LATENCY_TOP_LEAST 20 /* ms; below it, changes are noise */
 #define ERRORS_LOUD       5 /* percent */
+#define ERRORS_GRAVE      50 /* percent; critical whatever is usual (doc/alarms.md) */
 #define AXIS_MIDDLE_LEAST 20 /* columns */
 
 static const char *const headings[] = {
@@ -49,6 +50,9 @@ static const struct trend *matrix_trends_get(const struct matrix *matrix, struct
 	service_trend_fill(row->trend, wc, counted, now_ms);
 	if (strcmp(counted, service) != 0)
 		service_trend_mark_outages(row->trend, wc, service, now_ms);
+	/* A past moment has its outages only once the day's report is ready. */
+	if (row->health == HEALTH_DOWN && row->trend->buckets[count - 1].mark == TREND_UNMARKED)
+		trend_mark(row->trend, now_ms, now_ms, TREND_DOWN);
 	return row->trend;
 }
 
@@ -141,7 +145,9 @@ static int matrix_trends_error_level(double percent)
 
 static enum role matrix_trends_role(double value, enum trend_measure measure, enum role usual)
 {
-	return measure == TREND_ERRORS && value >= ERRORS_LOUD ? ROLE_WARNING : usual;
+	if (measure != TREND_ERRORS || value < ERRORS_LOUD)
+		return usual;
+	return value < ERRORS_GRAVE ? ROLE_WARNING : ROLE_CRITICAL_TEXT;
 }
 
 static void matrix_trends_draw_graph(const struct trend *trend, enum trend_measure measure,
@@ -161,18 +167,25 @@ static void matrix_trends_draw_graph(const struct trend *trend, enum trend_measu
 	}
 }
 
+/* Negative if it is unknown. */
+static double matrix_trends_find_value(const struct matrix_row *row, enum trend_measure measure)
+{
+	const double value = row->is_stale ? -1 : trend_value(row->trend->current, measure);
+	const bool is_down = row->health == HEALTH_DOWN;
+	/* The last seconds can be from before an outage, and the first poll has none. HAProxy's own
+	 * rate is of one second. */
+	if (measure == TREND_REQUESTS)
+		return value < 0 || is_down ? (double)row->rate : value;
+	/* Requests that never reach HAProxy are not counted as errors. */
+	return is_down && (measure == TREND_LATENCY || value < ERRORS_LOUD) ? -1 : value;
+}
+
 /* `line` is the whole column. */
 static void matrix_trends_draw_value(const struct matrix_row *row, enum trend_measure measure,
 				     struct surface *surface, struct rect line)
 {
 	char text[32];
-	double value = row->is_stale ? -1 : trend_value(row->trend->current, measure);
-	/* The first poll has only HAProxy's own rate. */
-	if (value < 0 && measure == TREND_REQUESTS)
-		value = (double)row->rate;
-	/* Requests that never reach HAProxy are not counted as errors. */
-	if (measure == TREND_ERRORS && value == 0 && row->health == HEALTH_DOWN)
-		return;
+	const double value = matrix_trends_find_value(row, measure);
 	trend_format(value, measure, text);
 	surface_text(surface, line, line.x + line.width - text_width(text), line.y, -1,
 		     matrix_trends_role(value, measure, value > 0 ? ROLE_TEXT : ROLE_DIM), text);

@@ -152,6 +152,65 @@ static void stale_data_has_no_current_value(void **state)
 	assert_false(shown_has(f, LINE_ANY, "100/s"));
 }
 
+/* The role of the last "%" on the screen. */
+static enum role find_errors_role(struct shown *f)
+{
+	const struct surface *surface = screen_draw(f->screen, &f->w.world);
+	const struct cell *cell = surface->cells + surface->width * surface->height;
+	while (--cell > surface->cells && cell->code != '%')
+		continue;
+	return cell->role;
+}
+
+static void errors_are_red_once_half_of_the_requests_fail(void **state)
+{
+	static const struct {
+		float failing;
+		enum role role;
+	} cases[] = { { 2, ROLE_TEXT }, { 30, ROLE_WARNING }, { 100, ROLE_CRITICAL_TEXT } };
+	struct shown *f = *state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		watch_balancer(f, 145, 36);
+		feed(f, 29, 30, 100, cases[i].failing, 400);
+		assert_int_equal(find_errors_role(f), cases[i].role);
+	}
+}
+
+static void a_down_row_has_no_values_from_before_its_outage(void **state)
+{
+	struct shown *f = *state;
+	struct builder *b = builder_new();
+	watch_balancer(f, 145, 36);
+	builder_haproxy(b, "lb");
+	builder_row(b, HAP_SERVER, "web", "app1", "DOWN");
+	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN")->numbers[HAP_RATE] = 3;
+	struct snapshot *snapshot = builder_snapshot(b);
+	struct cluster *cluster = join_cluster_build(snapshot, NULL, 0);
+	cluster_free(f->w.cluster);
+	snapshot_unref(snapshot);
+	f->w.wc.cluster = f->w.cluster = cluster;
+	f->w.wc.snapshot = cluster->snapshot;
+	((struct cluster_service *)(uintptr_t)cluster->services)->is_http = true;
+	scene_judge(&f->w);
+	assert_shown(f, "×   3/s");
+	assert_shown(f, "LATENCY");
+	assert_false(shown_has(f, LINE_ANY, "400ms"));
+}
+
+static void a_past_moment_has_only_the_trends_that_were_recorded(void **state)
+{
+	struct shown *f = *state;
+	watch_balancer(f, 145, 36);
+	f->w.history->is_continuous = false;
+	assert_shown(f, "LATENCY");
+	struct trend *trend = &request_meters_get(f->w.history, HAP_BACKEND, "web")->log.trend;
+	for (int i = 0; i < trend->count; i++)
+		trend->buckets[i].counts.timed = 0;
+	resize(f, 145, 36, false);
+	assert_shown(f, "ERRORS");
+	assert_false(shown_has(f, LINE_ANY, "LATENCY"));
+}
+
 static void a_healthy_headline_has_the_lowest_availability_of_today(void **state)
 {
 	struct shown *f = *state;
@@ -225,6 +284,9 @@ int main(void)
 		CASE(a_narrow_grid_drops_latency_and_then_errors),
 		CASE(outages_and_actions_are_marked_also_on_the_wall),
 		CASE(stale_data_has_no_current_value),
+		CASE(errors_are_red_once_half_of_the_requests_fail),
+		CASE(a_down_row_has_no_values_from_before_its_outage),
+		CASE(a_past_moment_has_only_the_trends_that_were_recorded),
 		CASE(a_healthy_headline_has_the_lowest_availability_of_today),
 		CASE(without_haproxy_a_row_shows_where_it_ran),
 	};

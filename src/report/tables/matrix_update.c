@@ -101,21 +101,27 @@ static void matrix_rank(struct matrix_builder *b)
 	m->columns_ranked = matrix_sort(NULL, keys, m->column_count, m->arena);
 }
 
-/* A moment of the past has trends if its recording has counts. */
-static bool matrix_has_counts(const struct history *history)
+/* A moment of the past has only the trends that its recording has. */
+static enum matrix_past matrix_find_recorded(const struct history *history)
 {
-	for (size_t i = 0; i < history->meters.count; i++) {
-		if (((const struct request_meter *)history->meters.items[i])->log.trend.count > 0)
-			return true;
+	enum matrix_past past = MATRIX_PAST_NONE;
+	for (size_t i = 0; i < history->meters.count && past < MATRIX_PAST_RESPONSES; i++) {
+		const struct request_meter *meter = history->meters.items[i];
+		if (meter->log.trend.count > 0)
+			past = trend_peak(&meter->log.trend, TREND_LATENCY) < 0
+				       ? MATRIX_PAST_SESSIONS
+				       : MATRIX_PAST_RESPONSES;
 	}
-	return false;
+	return past;
 }
 
 /* The rows have set `past` by their backends. */
 static enum matrix_past matrix_choose_past(const struct matrix *m, const struct world_cluster *wc)
 {
-	if (wc->history == NULL || !(wc->history->is_continuous || matrix_has_counts(wc->history)))
+	if (wc->history == NULL)
 		return MATRIX_PAST_NONE;
+	if (!wc->history->is_continuous)
+		return MIN(m->past, matrix_find_recorded(wc->history));
 	const bool has_runs = wc->cluster->service_count == 0 && wc->history->runs.count > 0;
 	return has_runs ? MATRIX_PAST_RUNS : m->past;
 }
