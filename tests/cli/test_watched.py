@@ -7,6 +7,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import subprocess
 import time
 
@@ -15,6 +16,7 @@ import test_gaps
 from cli_case import STATUS, wait_until
 from test_console import Terminal
 from test_replay import BEGIN, segment
+from test_service_outages import DOCUMENT, MARK, SOURCE, START
 
 UP = cli_case.CSV.replace("DOWN", "UP")
 DOWN = UP.replace("UP", "DOWN")
@@ -101,6 +103,49 @@ class Watched(cli_case.Case):
         console.see(b"WAS CRITICAL")
         console.type(b"@\r")
         console.see(b"WAS OK")
+
+    def add_calm_hour(self):
+        """An availability needs more time than a test has."""
+        self.assertEqual(self.watch().quit(), 0)
+        path, = self.segments()
+        end = int(time.time()) - BEGIN - 10
+        path.write_bytes(segment((START, end - 3600, 0, b"host a\n"), (SOURCE, end - 3600, 1, b"haproxy haproxy:local"),
+                                 (DOCUMENT, end - 3600, 1, UP.encode()), *((MARK, end - ago, 0, b"") for ago in range(3540, -1, -60))))
+
+    def serve(self, terminal):
+        """The rate rises once it is shown, since a recording leaves out the first increase."""
+        head, *rows = UP.splitlines()
+        total = 0
+
+        def shows(rate, more):
+            nonlocal total
+            total += more
+            self.put("\n".join([f"{head}stot,", *(f"{row}{total}," for row in rows), ""]))
+            return re.search(rate, terminal.screen())
+        self.wait([terminal], lambda: shows(r" [1-9]\d*/s", 10))
+        self.wait([terminal], lambda: shows(r" \d+k/s", 100000))
+
+    def test_the_next_console_starts_with_the_trends_the_last_outage_and_the_availability(self):
+        # It is about noon there.
+        self.environment["TZ"] = f"NOON{time.gmtime().tm_hour - 12:+}"
+        self.add_calm_hour()
+        first = self.open()
+        self.wait_for_writer(first, 1)
+        self.serve(first)
+        self.fail_for_a_while(first)
+        self.assertEqual(first.quit(), 0)
+
+        def available():
+            return self.json("report", "--since=today")["things"][0]["available_ppm"] / 10000
+        least = available()
+        # With a single poll, it counts no requests of its own.
+        second = self.open("--interval=1h", see=b"recorded today")
+        screen = second.screen()
+        self.assertRegex(screen, r"app +\+ +\+ .*x", "the outage is marked")
+        percent, = re.findall(r"no problems - last outage \d+[sm] ago - ([\d.]+)% available in 1h.* recorded today \(app\)", screen)
+        self.assertTrue(least - 0.001 <= float(percent) <= available() < 100, (least, percent))
+        second.type(b"9\r")
+        self.wait([second], lambda: re.search(r"(?s)last 30 minutes.*peak [1-9]\d*k?/s.*last 24 hours", second.screen()))
 
     def test_a_moment_at_which_haproxy_was_not_watched_is_not_ok(self):
         self.sources = [f"--pacemaker=file:{self.put(STATUS, 'status.xml')}", "--corosync=off", "--haproxy=off"]
