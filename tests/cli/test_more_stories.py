@@ -3,6 +3,8 @@
 # Copyright The holter authors
 """The seeds after those of test_stories.py."""
 
+import re
+
 from cli_case import main
 from test_stories import SeedRanges, play
 
@@ -21,6 +23,7 @@ RARE = {
     "a quiet service's bad server is cleared long after its last error": 160004892,
     "a VIP's restart between two polls is charged to a healthy service": 160001025,
     "an outage is dated well before its first frame": 160001402,
+    "a VIP is down for seconds, soon after another outage and a restart of holter": 170000023,
 }
 
 
@@ -38,6 +41,15 @@ class MoreStories(SeedRanges):
         for kind, seed in RARE.items():
             with self.subTest(kind):
                 self.assertEqual(play("--mixed", str(seed)), "0 of 1 stories failed\n")
+
+    def test_only_a_brief_outage_ends_before_40_successes(self):
+        def recovery_s(*events):
+            timeline = play("--show", "--services=1", "--rate=3", "--interval=1", "--seconds=200", *events, "--event=76-82:dead:1/123:1", "3")
+            self.assertRegex(timeline, r"\ds critical ")
+            return int(re.findall(r"(\d+)s ok ", timeline)[-1]) - 82
+
+        self.assertLess(recovery_s(), 40 / 3)
+        self.assertGreater(recovery_s("--event=30-70:errors:1/123:1"), 40 / 3)
 
     def test_the_timeouts_of_a_tcp_hang_do_not_excuse_the_failures_of_a_lost_node(self):
         timeline = play("--show", "--mixed", "160007362")

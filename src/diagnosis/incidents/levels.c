@@ -8,6 +8,7 @@
 
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
@@ -231,11 +232,42 @@ static bool levels_is_untried(const struct incident_update *update,
 	       signs->read_ms - signs->reloaded_ms < update->hold_ms;
 }
 
+/* Whether an incident's clients were failing at a time. Nothing dates what the first look found. */
+static bool levels_was_failing(const struct live_incident *it, int64_t at_ms)
+{
+	const int64_t until_ms = it->served_ms >= 0 ? it->served_ms : it->ended_ms;
+	return it->outage_count > 0 && (it->is_from_start || it->outage_ms <= at_ms) &&
+	       (until_ms < 0 || until_ms > at_ms);
+}
+
+/* For each former level, whether holter saw its outage for two holds. That includes relapses, and
+ * each incident that has had the service. */
+static const bool *levels_find_lasting(const struct incident_update *update)
+{
+	const struct live_incidents *before = update->before;
+	bool *has_lasted = arena_array(update->scratch, before->level_count, sizeof(*has_lasted));
+	for (size_t i = 0; before->level_count > 0 && i < before->count; i++) {
+		const struct live_incident *it = &before->items[i];
+		for (size_t k = 0; k < it->cost_count; k++) {
+			const struct service_level *level =
+				live_incidents_level(before, it->costs[k].service);
+			if (level == NULL)
+				continue;
+			const int64_t end_ms =
+				level->better_ms < 0 ? update->now_ms : level->better_ms;
+			has_lasted[level - before->levels] |=
+				levels_was_failing(it, end_ms - 2 * update->hold_ms);
+		}
+	}
+	return has_lasted;
+}
+
 /* What the requests since an outage's symptom went have shown. Another fault may have followed at
  * once, and with little traffic, that takes a minute to get a level. */
 static enum share_recovery levels_judge_recovery(const struct incident_update *update,
 						 const struct service_level *level,
-						 const struct request_meter_signs *signs)
+						 const struct request_meter_signs *signs,
+						 bool has_lasted)
 {
 	const int64_t used_ms = MAX(signs->served_ms, signs->failed_ms);
 	if (level->severity != SEVERITY_CRITICAL || used_ms == 0 ||
@@ -251,8 +283,7 @@ static enum share_recovery levels_judge_recovery(const struct incident_update *u
 				      : SHARE_RECOVERED;
 	/* An outage can end within seconds of being found, as after lost access. That is too brief
 	 * for a notification, so it must not keep the status critical for another minute. */
-	const bool was_brief = level->better_ms - meter->series.alarm_ms < 2 * update->hold_ms;
-	return recovery == SHARE_RECOVERING && was_brief ? SHARE_RECOVERED : recovery;
+	return recovery == SHARE_RECOVERING && !has_lasted ? SHARE_RECOVERED : recovery;
 }
 
 /* Whether a level outlasts its hold, because its fault may have given way to one that has no level
@@ -350,7 +381,8 @@ static enum level_sign levels_read_improvement(const struct incident_update *upd
 }
 
 /* Advances a level as if its symptom were gone. Returns whether it still holds. */
-static bool levels_hold(const struct incident_update *update, struct service_level *level)
+static bool levels_hold(const struct incident_update *update, struct service_level *level,
+			bool has_lasted)
 {
 	const struct request_meter_signs *signs =
 		request_meters_find_signs(update->history, level->service);
@@ -368,7 +400,8 @@ static bool levels_hold(const struct incident_update *update, struct service_lev
 				(level->better_ms < 0 || signs->served_ms < level->better_ms);
 	if (level->better_ms < 0 || level->better_ms > now_ms)
 		level->better_ms = now_ms;
-	const enum share_recovery recovery = levels_judge_recovery(update, level, signs);
+	const enum share_recovery recovery =
+		levels_judge_recovery(update, level, signs, has_lasted);
 	const bool is_in_doubt =
 		recovery >= SHARE_UNCLEAR || is_cut_off || levels_is_in_doubt(update, level, signs);
 	level->current = is_in_doubt ? level->severity : SEVERITY_OK;
@@ -406,9 +439,10 @@ void levels_update(const struct incident_update *update)
 		};
 		levels_raise(&levels, &index, level);
 	}
+	const bool *has_lasted = before == NULL ? NULL : levels_find_lasting(update);
 	for (size_t i = 0; before != NULL && i < before->level_count; i++) {
 		struct service_level level = before->levels[i];
-		if (levels_hold(update, &level))
+		if (levels_hold(update, &level, has_lasted[i]))
 			levels_raise(&levels, &index, level);
 	}
 	live_incidents_set_levels(after, levels.items, levels.count);
