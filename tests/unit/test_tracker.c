@@ -3,6 +3,7 @@
 
 #include "support/tracked.h"
 
+#include "diagnosis/incidents/adopt.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/item.h"
 #include "diagnosis/wording/item_impact.h"
@@ -1253,6 +1254,64 @@ static void only_outages_within_a_minute_are_one_incident(void **state)
 	assert_int_equal(live_incident_earlier_outage(problems, last)->costs[0].failing_ms, 20000);
 }
 
+static struct history *follower;
+
+/* Gives the follower the current problems and incidents, without the recorder's acknowledgments. */
+static void follow(void)
+{
+	struct problems own = *problems;
+	own.arena = arena_new();
+	struct problem *items = arena_copy(own.arena, own.items, own.count, sizeof(*items));
+	own.items = items;
+	for (size_t i = 0; i < own.count; i++) {
+		const struct history_ack *ack =
+			history_ack(follower, items[i].code, items[i].subject, now_ms);
+		items[i].acked_until_ms = ack == NULL ? 0 : ack->until_ms;
+	}
+	own.incidents = live_incidents_new();
+	struct live_incidents *sent = live_incidents_new();
+	sent->count = problems->incidents->count;
+	sent->open_count = problems->incidents->open_count;
+	sent->items = arena_copy(sent->arena, problems->incidents->items, sent->count,
+				 sizeof(*sent->items));
+	for (size_t i = 0; i < sent->count; i++) {
+		sent->items[i].ack_count = 0;
+		live_incident_detach(&sent->items[i], sent->arena);
+	}
+	live_incidents_set_levels(sent, problems->incidents->levels,
+				  problems->incidents->level_count);
+	adopt_recorded(&own, items, sent, follower, now_ms);
+	live_incidents_unref(follower->incidents);
+	follower->incidents = own.incidents;
+	arena_free(own.arena);
+}
+
+static void a_second_outage_ends_the_acknowledgment_of_a_follower_too(void **state)
+{
+	const struct problem left = server_down("neutron", "ctl2");
+	const struct problem down = make(PROBLEM_BACKEND_DOWN, errors("neutron").about);
+	follower = history_new();
+	after_look = follow;
+	fail_for(10, down);
+	SEE(10, left);
+	const char *id = only_id();
+	history_acknowledge(acks, left.code, left.subject, now_ms + 600000, "anna", now_ms);
+	history_acknowledge(follower, left.code, left.subject, now_ms + 600000, "anna", now_ms);
+	SEE(70, left);
+	assert_true(only()->is_acked);
+	assert_true(follower->incidents->items[0].is_acked);
+	services_hit = 2;
+	SEE(5, down, left);
+	assert_string_not_equal(follower->incidents->items[0].id, id);
+	assert_false(follower->incidents->items[0].is_acked);
+	services_hit = 0;
+	SEE(20, left);
+	assert_false(only()->is_acked);
+	assert_false(follower->incidents->items[0].is_acked);
+	after_look = NULL;
+	history_free(follower);
+}
+
 static void an_unrelated_line_does_not_replace_the_decisive_one(void **state)
 {
 	static const struct quote quotes[] = {
@@ -1333,6 +1392,7 @@ int main(void)
 		TEST(the_last_servers_to_return_are_no_fault_of_their_node),
 		TEST(checks_that_fail_just_after_a_move_continue_its_outage),
 		TEST(a_recovery_calls_nothing_down),
+		TEST(a_second_outage_ends_the_acknowledgment_of_a_follower_too),
 		TEST(a_second_outage_keeps_the_seconds_before_its_cause_was_found),
 		TEST(a_guess_takes_a_service_only_after_the_aftermath_of_its_own_fault),
 		TEST(equal_codes_at_one_location_do_not_take_turns),

@@ -96,18 +96,26 @@ static void adopt_set_roots(const struct incident_update *update, struct live_in
 	}
 }
 
-/* The incident that this one continues, or NULL. It has another id after a second outage. */
+static bool adopt_has_shared_member(const struct live_incident *a, const struct live_incident *b)
+{
+	for (size_t i = 0; i < a->members.count; i++) {
+		if (text_is_among(b->members.items, b->members.count, a->members.items[i]))
+			return true;
+	}
+	return false;
+}
+
+/* The incident that this one continues, or NULL. After a second outage, it has another id and may
+ * have another cause. */
 static const struct live_incident *adopt_find_former(const struct incident_update *update,
 						     const struct live_incident *it)
 {
 	const struct live_incidents *before =
 		live_incident_list(&(struct problems){ .incidents = update->history->incidents });
-	const char *cause = adopt_key(&it->cause, update->scratch);
 	for (size_t i = 0; i < before->open_count; i++) {
 		const struct live_incident *known = &before->items[i];
 		if (known->ack_count > 0 &&
-		    (same_text(known->id, it->id) ||
-		     text_is_among(known->members.items, known->members.count, cause)))
+		    (same_text(known->id, it->id) || adopt_has_shared_member(it, known)))
 			return known;
 	}
 	return NULL;
