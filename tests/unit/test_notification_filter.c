@@ -570,6 +570,26 @@ static void a_flapping_outage_hides_no_other_cause(void **state)
 	}
 }
 
+static void a_held_end_has_the_figures_of_its_last_incident(void **state)
+{
+	for (int is_left_open = 0; is_left_open <= 1; is_left_open++) {
+		for (int i = 1; i <= 4; i++) {
+			services_hit = 1;
+			SEE(10 * i, make(PROBLEM_BACKEND_DOWN, errors("neutron").about));
+			services_hit = 0;
+			look(70, (struct problem[]){ NEUTRON }, is_left_open);
+			if (i == 1)
+				assert_null(strstr(last.texts[MESSAGE_TEXT], "several"));
+		}
+		CALM(4000);
+		assert_int_equal(last.kind, MESSAGE_END);
+		assert_string_equal(last.texts[MESSAGE_INCIDENT],
+				    live_incident_last_ended(problems)->id);
+		assert_non_null(strstr(last.texts[MESSAGE_TEXT],
+				       " for 40s; this was the last of several incidents"));
+	}
+}
+
 static void outages_with_different_causes_are_no_flaps(void **state)
 {
 	lose_service(2, errors("neutron"));
@@ -847,6 +867,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_flapping_outage_hides_no_other_cause, start,
 						stop),
+		cmocka_unit_test_setup_teardown(a_held_end_has_the_figures_of_its_last_incident,
+						start, stop),
 		cmocka_unit_test_setup_teardown(outages_with_different_causes_are_no_flaps, start,
 						stop),
 		cmocka_unit_test_setup_teardown(two_causes_that_take_turns_are_damped_too, start,

@@ -282,7 +282,9 @@ bool alert_follow(struct alert *alert, const struct live_incident *incident, str
 	const bool is_new_cause = !same_text(cause, message->texts[MESSAGE_CAUSE]);
 	if (alert->state == ALERT_BEGUN && alert->gone_ms >= 0 &&
 	    !same_text(incident->id, message->texts[MESSAGE_INCIDENT]))
-		alert->has_gaps = true;
+		alert->extent =
+			MAX(alert->extent,
+			    incident->seen_ms >= alert->gone_ms ? ALERT_LATEST : ALERT_GAPS);
 	alert->is_restored = false;
 	alert->node = alert_hash_node(incident);
 	message_set(message, MESSAGE_INCIDENT, incident->id);

@@ -24,6 +24,13 @@ enum alert_state {
 	ALERT_STATE_COUNT
 };
 
+/* How much of an alert's time the figures of its incident cover. */
+enum alert_extent {
+	ALERT_WHOLE = 0,
+	ALERT_LATEST, /* the alert was held through earlier incidents */
+	ALERT_GAPS, /* holter has missed a part of it */
+};
+
 /* A service whose outage an alert has reported. */
 struct alert_service {
 	char *name;
@@ -36,6 +43,7 @@ struct alert_service {
 struct alert {
 	struct message message; /* the last one, with the current incident and cause */
 	enum alert_state state;
+	enum alert_extent extent;
 	enum urgency_harm harm; /* with the message's severity, what the next one has to exceed */
 	struct vec services; /* struct alert_service */
 	struct vec topics; /* uint32_t: hashes of the causes and steps that it has covered */
@@ -54,7 +62,6 @@ struct alert {
 	bool is_merged; /* into another incident, whose end is all that it reports */
 	bool was_handed_over; /* its services have passed from one incident to another */
 	bool follows_another; /* its incident may include an earlier alert's time */
-	bool has_gaps; /* the incident's durations cover only a part of it */
 };
 
 /* The incidents of one moment. The maps give indices into them, and everything is borrowed. */

@@ -146,7 +146,7 @@ static bool messages_file_read_reported(const struct fields *line,
 	alert->harm = URGENCY_FAULT;
 	alert->lacks_details = true;
 	alert->is_restored = true;
-	alert->has_gaps = true;
+	alert->extent = ALERT_GAPS;
 	return true;
 }
 

@@ -271,9 +271,9 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 	struct live_incident shown = *incident;
 	if (shown.phase != LIVE_OVER)
 		shown.ended_ms = alert->gone_ms;
-	if (alert->follows_another || alert->was_handed_over)
+	if (alert->extent == ALERT_WHOLE && (alert->follows_another || alert->was_handed_over))
 		shown.began_ms = alert->message.since_ms;
-	if (alert->has_gaps) {
+	if (alert->extent == ALERT_GAPS) {
 		shown.began_ms = -1;
 		shown.cost_count = 0;
 	}
@@ -281,7 +281,9 @@ static void notification_filter_sum_up(const struct look *look, struct alert *al
 	if (has_outage_left)
 		shown.began_ms = shown.ended_ms = -1;
 	const char *text = headline_summary(&shown, arena);
-	if (alert->was_handed_over && shown.cost_count > 0)
+	if (alert->extent == ALERT_LATEST)
+		text = arena_printf(arena, "%s; this was the last of several incidents", text);
+	else if (alert->was_handed_over && shown.cost_count > 0)
 		text = arena_printf(arena, "%s; another fault caused part of the outage", text);
 	if (has_outage_left)
 		text = arena_printf(arena, "%s; clients are still affected", text);
@@ -299,9 +301,11 @@ static void notification_filter_await_end(const struct look *look, struct alert 
 				 incident->location.depth >= DEPTH_NODE;
 	const bool is_hidden = !is_in_sight && alert_is_hidden(alert, &look->index);
 	alert->worse_ms = -1;
-	alert->has_gaps |= is_hidden;
 	if (is_hidden)
 		alert->hidden_ms = look->now_ms;
+	/* A flapping alert can lose sight long after its fault was seen to end. */
+	if (is_hidden && look->now_ms - alert->gone_ms <= look->filter->settle_ms)
+		alert->extent = ALERT_GAPS;
 	if (incident != NULL)
 		notification_filter_sum_up(look, alert, incident);
 	const int64_t wait = alert->is_restored ? RESTORED_WAIT : 1;
@@ -324,7 +328,7 @@ static void notification_filter_follow_services(struct look *look, struct alert 
 			service->served_ms = -1;
 		else if (service->served_ms < 0 || service->served_ms > look->now_ms)
 			service->served_ms = look->now_ms;
-		int64_t wait = alert->has_gaps ? RESTORED_WAIT : 1;
+		int64_t wait = alert->extent == ALERT_WHOLE ? 1 : RESTORED_WAIT;
 		if (alert->is_flapping ||
 		    flapping_holds(&service->outages, FLAPPING_OUTAGES, service->served_ms))
 			wait = FLAPPING_WAIT;
