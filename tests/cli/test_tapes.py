@@ -95,6 +95,11 @@ class Faults(TapeCase):
         summaries = set(re.findall(r" over: (?!merged).*was down for (\d+)s", self.output("--incidents", TESTS / "tapes/cases/failed-stop.xz")))
         self.assertEqual([abs(int(seconds) - 56.7) < 3 for seconds in summaries], [True])
 
+    def test_the_impact_names_a_backend_without_its_group(self):
+        impacts = set(re.findall(r'"users": *"([^"]*)"', self.output(TESTS / "tapes/cases/failed-stop.xz")))
+        self.assertIn("wiki is down", impacts)
+        self.assertEqual([impact for impact in impacts if "wiki-group" in impact], [])
+
     def test_database_outage(self):
         self.check("database-outage")  # mitaka/xinetd-stopped
 

@@ -87,6 +87,44 @@ static void the_least_available_service_is_first_and_resources_stand_in_for_none
 	availability_done(&availability);
 }
 
+static size_t count_outages(const struct availability *availability, unsigned kinds)
+{
+	struct vec list = uptime_list_periods(availability, PERIOD_OUTAGE | kinds);
+	const size_t count = list.count;
+	vec_done(&list);
+	return count;
+}
+
+static void a_backend_stands_for_its_group_unless_that_hides_downtime(void **state)
+{
+	static const struct {
+		enum availability_state state;
+		int64_t last_s, group_s;
+		size_t services, outages, all_outages;
+	} rows[] = {
+		{ AVAILABILITY_DOWN, 60, 56, 1, 1, 2 },      { AVAILABILITY_DOWN, 60, 64, 1, 1, 2 },
+		{ AVAILABILITY_DOWN, 60, 600, 2, 2, 2 },     { AVAILABILITY_UP, 0, 3, 2, 1, 1 },
+		{ AVAILABILITY_UNKNOWN, 1000, 60, 2, 1, 1 },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct availability availability = { 0 };
+		add_entity(&availability, AVAILABILITY_SERVICE, "wiki", rows[i].state,
+			   rows[i].last_s);
+		add_entity(&availability, AVAILABILITY_SERVICE, "wiki-group", AVAILABILITY_DOWN,
+			   rows[i].group_s);
+		availability_find(&availability, AVAILABILITY_SERVICE, "wiki-group")->backend =
+			"wiki";
+		const char *const names[] = { "wiki-group", "wiki" };
+		assert_services(&availability, names + 2 - rows[i].services, rows[i].services);
+		assert_int_equal(count_outages(&availability, 0), rows[i].outages);
+		assert_int_equal(count_outages(&availability, PERIOD_REPEATS), rows[i].all_outages);
+		size_t count;
+		free(uptime_list_rows(&availability, &count));
+		assert_int_equal(count, 2);
+		availability_done(&availability);
+	}
+}
+
 static void periods_are_in_the_order_of_time_and_then_of_the_report(void **state)
 {
 	static const struct {
@@ -152,6 +190,7 @@ int main(void)
 		cmocka_unit_test(planned_downtime_counts_against_the_target_but_is_pointed_out),
 		cmocka_unit_test(
 			the_least_available_service_is_first_and_resources_stand_in_for_none),
+		cmocka_unit_test(a_backend_stands_for_its_group_unless_that_hides_downtime),
 		cmocka_unit_test(periods_are_in_the_order_of_time_and_then_of_the_report),
 		cmocka_unit_test(an_incident_belongs_to_the_report_in_whose_time_it_began),
 		cmocka_unit_test(only_failed_requests_are_taken_from_the_timeline),

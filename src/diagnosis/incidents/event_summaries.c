@@ -73,12 +73,13 @@ static struct event event_summaries_make(const struct summary_context *t, const 
 					 const char *subject, struct event_incident parts,
 					 const struct live_incident *incident)
 {
-	const size_t count = incident->cost_count;
+	const struct live_incident listed = headline_without_aliases(incident, t->arena);
+	const size_t count = listed.cost_count;
 	parts.outage_count = MIN(count, EVENT_OUTAGES_MAX);
 	for (size_t i = 0; i < parts.outage_count; i++)
-		parts.outages[i] = arena_printf(
-			t->arena, "%s: %s", incident->costs[i].service,
-			headline_service_cost(incident, &incident->costs[i], t->arena));
+		parts.outages[i] =
+			arena_printf(t->arena, "%s: %s", listed.costs[i].service,
+				     headline_service_cost(incident, &listed.costs[i], t->arena));
 	if (count > EVENT_OUTAGES_MAX)
 		parts.outages[EVENT_OUTAGES_MAX - 1] =
 			arena_printf(t->arena, "and %zu more", count - EVENT_OUTAGES_MAX + 1);

@@ -445,20 +445,29 @@ static struct impact user_impact_of_problem(struct rule_context *ctx, const stru
 static struct impact user_impact_of_incident(struct rule_context *ctx,
 					     const struct live_incident *incident)
 {
+	const struct names *services = &incident->services;
 	struct impact_list hit = { 0 };
-	bool is_inferred = incident->failing.count > 0;
-	for (size_t i = 0; i < incident->down.count; i++)
-		path_impact_add_name(ctx->arena, &hit, incident->down.items[i]);
-	for (size_t i = 0; i < incident->failing.count; i++) {
-		const uint32_t service = path_service(ctx->path, incident->failing.items[i]);
+	size_t down = 0;
+	bool is_inferred = true;
+	/* They are in the order of all that are hit, which begins with those that are down. */
+	for (size_t i = 0; i < live_incident_count_hit(incident) && hit.count < services->count;
+	     i++) {
+		const char *name = live_incident_hit(incident, i);
+		if (!same_text(name, services->items[hit.count]))
+			continue;
+		path_impact_add_name(ctx->arena, &hit, name);
+		const uint32_t service = path_service(ctx->path, name);
 		const struct hop *hop = service == PATH_NONE ? NULL : path_hop(ctx->path, service);
-		path_impact_add_name(ctx->arena, &hit, incident->failing.items[i]);
-		is_inferred &= hop != NULL && hop->probable && !path_impact_is_counted(hop);
+		if (i < incident->down.count)
+			down++;
+		else
+			is_inferred &= hop != NULL && hop->probable && !path_impact_is_counted(hop);
 	}
+	is_inferred &= hit.count > down;
 	return (struct impact){ .kind = IMPACT_LISTED,
 				.certainty = is_inferred ? IMPACT_LIKELY : IMPACT_CERTAIN,
 				.hit = path_impact_names(&hit),
-				.others = { hit.items, incident->down.count } };
+				.others = { hit.items, down } };
 }
 
 /* Whether an impact names just these of HAProxy's services. The others go by their resources. */
@@ -495,7 +504,7 @@ struct impact user_impact_find(struct rule_context *ctx, const struct problems *
 	if (impact.kind == IMPACT_ALL_UP)
 		return (struct impact){ .kind = IMPACT_UNKNOWN };
 	/* The problem names its one service itself. */
-	if (impact.kind == IMPACT_UNKNOWN && listed.hit.count == 1)
+	if (impact.kind == IMPACT_UNKNOWN && live_incident_count_hit(first) == 1)
 		return impact;
 	return user_impact_agrees(ctx->path, &impact, &listed.hit) ? impact : listed;
 }

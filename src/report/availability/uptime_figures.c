@@ -12,6 +12,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/by_time.h"
 #include "base/mem.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
@@ -20,6 +21,9 @@
 
 /* Polls give the length of an outage to within this. */
 #define OUTAGE_ERROR_MS 3000
+
+/* Health checks follow a stop within this time. */
+#define CHECK_LAG_MS 10000
 
 /* Chance exceeds so many standard deviations in about 1 of 400 counts. */
 #define SCATTER_SIGMAS 3
@@ -42,9 +46,53 @@ static int uptime_by_time(const void *a, const void *b)
 	return uptime_by_kind(&x->entity, &y->entity);
 }
 
-static void uptime_add_outages(struct vec *list, const struct availability_entity *entity)
+/* The backend that a group or VIP serves, if there is data on that; else NULL. */
+static const struct availability_entity *
+uptime_find_backend(const struct availability *availability,
+		    const struct availability_entity *entity)
 {
-	VEC_FOREACH (const struct availability_outage, outage, &entity->outages)
+	if (entity->backend == NULL)
+		return NULL;
+	const struct availability_entity *backend =
+		availability_find(availability, AVAILABILITY_SERVICE, entity->backend);
+	return backend != NULL && backend->known_ms > 0 ? backend : NULL;
+}
+
+/* Whether a backend has this outage of its group too. It lacks one that passed between two health
+ * checks, or while HAProxy could not be read. */
+static bool uptime_is_shared(const struct availability_entity *backend,
+			     const struct availability_outage *outage)
+{
+	const struct availability_outage *own = backend->outages.items;
+	int64_t shared_ms = 0;
+	for (size_t i = BY_TIME_FIND(own, backend->outages.count, struct availability_outage, to_ms,
+				     outage->from_ms);
+	     i < backend->outages.count && own[i].from_ms < outage->to_ms; i++)
+		shared_ms +=
+			MIN(own[i].to_ms, outage->to_ms) - MAX(own[i].from_ms, outage->from_ms);
+	return shared_ms > MAX(outage->to_ms - outage->from_ms - CHECK_LAG_MS, 0);
+}
+
+static bool uptime_is_repeat(const struct availability *availability,
+			     const struct availability_entity *entity)
+{
+	const struct availability_entity *backend = uptime_find_backend(availability, entity);
+	if (backend == NULL)
+		return entity->bundle != NULL;
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
+		if (!uptime_is_shared(backend, outage))
+			return false;
+	}
+	return true;
+}
+
+/* Leaves out those that `backend` has too, unless that is NULL. */
+static void uptime_add_outages(struct vec *list, const struct availability_entity *entity,
+			       const struct availability_entity *backend)
+{
+	VEC_FOREACH (const struct availability_outage, outage, &entity->outages) {
+		if (backend != NULL && uptime_is_shared(backend, outage))
+			continue;
 		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms,
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
@@ -53,6 +101,7 @@ static void uptime_add_outages(struct vec *list, const struct availability_entit
 			.exactness = incident_text_exactness(MAX(outage->from_within_ms, 0),
 							     outage->at_most),
 			.cause = outage->cause);
+	}
 }
 
 /* `cause`: NULL takes that of each span. */
@@ -77,12 +126,15 @@ static void uptime_add_silences(struct vec *list, const struct availability *ava
 
 struct vec uptime_list_periods(const struct availability *availability, unsigned kinds)
 {
+	const bool has_repeats = (kinds & PERIOD_REPEATS) != 0;
 	struct vec list = { 0 };
 	VEC_FOREACH (const struct availability_entity, entity, &availability->entities) {
-		if (entity->bundle != NULL && (kinds & PERIOD_CONTAINERS) == 0)
+		if (!has_repeats && uptime_is_repeat(availability, entity))
 			continue;
 		if (kinds & PERIOD_OUTAGE)
-			uptime_add_outages(&list, entity);
+			uptime_add_outages(&list, entity,
+					   has_repeats ? NULL
+						       : uptime_find_backend(availability, entity));
 		if (kinds & PERIOD_UNKNOWN)
 			uptime_add_unknown(&list, &entity->unknown, entity, NULL);
 	}
@@ -115,7 +167,7 @@ const struct availability_entity **uptime_list_entities(const struct availabilit
 	const struct availability_entity **list = uptime_list_rows(availability, &all);
 	*count = 0;
 	for (size_t i = 0; i < all; i++) {
-		if (list[i]->bundle == NULL)
+		if (!uptime_is_repeat(availability, list[i]))
 			list[(*count)++] = list[i];
 	}
 	return list;

@@ -61,7 +61,7 @@ enum {
 	PERIOD_UNKNOWN = 1 << 1, /* the state of one entity */
 	PERIOD_NOT_RECORDED = 1 << 2,
 	PERIOD_NO_ANSWER = 1 << 3, /* from a source, unless the cluster was stopped */
-	PERIOD_CONTAINERS = 1 << 4, /* also of those that a bundle stands for */
+	PERIOD_REPEATS = 1 << 4, /* also those that a bundle or a backend stands for */
 };
 
 /* Returns the periods of some kinds (PERIOD_…) in the order of time. The caller calls vec_done(). */
@@ -72,7 +72,8 @@ struct vec uptime_list_periods(const struct availability *availability, unsigned
 const struct availability_entity **uptime_list_rows(const struct availability *availability,
 						    size_t *count);
 
-/* The same for people, to whom a bundle stands for its containers. */
+/* The same for people, to whom a bundle stands for its containers, and a backend for its group or
+ * VIP, unless that has had an outage of its own. */
 const struct availability_entity **uptime_list_entities(const struct availability *availability,
 							size_t *count);
 

@@ -188,7 +188,7 @@ static struct grid uptime_interruption_grid(const void *data)
 	uptime_add_bundle_column(&grid, report->availability);
 	struct vec list = uptime_list_periods(report->availability, PERIOD_OUTAGE | PERIOD_UNKNOWN |
 									    PERIOD_NOT_RECORDED |
-									    PERIOD_CONTAINERS);
+									    PERIOD_REPEATS);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
 		const struct availability_entity *entity = period->entity;
 		grid_row(&grid, marks[period->how]);
