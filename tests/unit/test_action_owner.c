@@ -165,15 +165,22 @@ static void a_ban_with_a_lifetime_is_one_notice_before_and_after_maintenance(voi
 }
 
 /* Adds root's change to Events, and returns its text. */
-static const char *change_at(struct watcher *w, int64_t at_s)
+static const char *add_change(struct watcher *w, struct events *events, int64_t at_s)
 {
-	struct events *events = events_new();
 	struct event_list list = { 0 };
 	event_list_add(&list, EVENT_CHANGE, SEVERITY_INFO, "", "root changed it");
 	events_add(events, &list, w->history, NOW + at_s * 1000);
 	events_credit_change(events, &w->history->old_values);
 	const char *text = arena_strdup(w->arena, events_newest(events, 0)->text);
 	event_list_done(&list);
+	return text;
+}
+
+/* The same as the only event. */
+static const char *change_at(struct watcher *w, int64_t at_s)
+{
+	struct events *events = events_new();
+	const char *text = add_change(w, events, at_s);
 	events_free(events);
 	return text;
 }
@@ -187,11 +194,30 @@ static void events_name_the_operator_only_for_the_actions_change(void **state)
 	assert_string_equal(change_at(w, 11), "root changed it");
 	s.noted = BAN;
 	poll_at(w, 12, s);
-	assert_string_equal(change_at(w, 11), "ada with holter changed the configuration");
-	assert_string_equal(change_at(w, 12), "root changed it");
+	struct events *events = events_new();
+	assert_string_equal(add_change(w, events, 11), "ada with holter changed the configuration");
+	assert_string_equal(add_change(w, events, 12), "root changed it");
+	events_free(events);
+	assert_string_equal(change_at(w, 17), "root changed it");
 	s.meta = MAINTAINED;
 	poll_at(w, 13, s);
 	assert_string_equal(change_at(w, 13), "root changed it");
+}
+
+static void events_name_the_operator_if_the_cib_is_read_before_the_status(void **state)
+{
+	struct watcher *w = *state;
+	struct events *events = events_new();
+	poll_at(w, 0, (struct setup){ 0 });
+	poll_at(w, 10, (struct setup){ .ban = BAN_UNTIL("2030"), .noted = BAN });
+	assert_string_equal(add_change(w, events, 11), "ada with holter changed the configuration");
+	poll_at(w, 13, (struct setup){ .noted = BAN });
+	events_credit_change(events, &w->history->old_values);
+	assert_string_equal(events_newest(events, 0)->text,
+			    "ada with holter changed the configuration");
+	assert_string_equal(add_change(w, events, 16),
+			    "possibly ada with holter changed the configuration");
+	events_free(events);
 }
 
 /* The caller frees. */
@@ -379,6 +405,7 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		WATCHED(a_ban_with_a_lifetime_is_one_notice_before_and_after_maintenance),
 		WATCHED(events_name_the_operator_only_for_the_actions_change),
+		WATCHED(events_name_the_operator_if_the_cib_is_read_before_the_status),
 		WATCHED(a_notice_names_its_owner_and_nobody_else),
 		WATCHED(a_lasting_ban_does_not_inherit_the_words_of_a_maintenance),
 		WATCHED(a_pause_keeps_its_owner_if_the_note_comes_late_and_is_lost),

@@ -512,20 +512,39 @@ static bool event_merge_stop(struct events *events, struct event *event)
 	return true;
 }
 
-void events_credit_change(struct events *events, const struct old_values *old_values)
+/* The event of a setting's change, or NULL. The status and the CIB can show it in either order. */
+static struct event *event_find_change(struct events *events, const struct old_value *change)
 {
+	struct event *nearest = NULL;
+	int64_t least_ms = INT64_MAX;
 	for (size_t i = events->ring.count; i-- > 0;) {
 		struct event *event = ring_edit(&events->ring, i);
 		if (event->kind != EVENT_CHANGE)
 			continue;
-		const char *by = old_values_operator(old_values, event->wall_ms);
-		if (by == NULL)
-			return;
-		event_set_text(event, &(struct statement){ .name = by,
-							   .state = "changed the configuration" });
-		event_set_changed(event, old_values->latest->name);
-		return;
+		const int64_t apart_ms = llabs(event->wall_ms - change->at_ms);
+		/* A move sets its constraint, and removes it a moment later. */
+		const bool is_taken = event->changed[0] != '\0' &&
+				      llabs(event->wall_ms - change->earlier_ms) < apart_ms;
+		if (apart_ms >= least_ms || is_taken)
+			break;
+		nearest = event;
+		least_ms = apart_ms;
 	}
+	return nearest;
+}
+
+void events_credit_change(struct events *events, const struct old_values *old_values)
+{
+	const struct old_value *latest = old_values->latest;
+	if (latest == NULL || latest->action == NULL)
+		return;
+	struct event *event = event_find_change(events, latest);
+	const char *by = event == NULL ? NULL : old_values_operator(old_values, event->wall_ms);
+	if (by == NULL)
+		return;
+	event_set_text(event,
+		       &(struct statement){ .name = by, .state = "changed the configuration" });
+	event_set_changed(event, latest->name);
 }
 
 /* Drops the report that a backend had no primary, or two, once it proves to be a switchover. */

@@ -7,6 +7,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
@@ -605,8 +606,7 @@ static void old_values_credit_all(struct old_values *old_values, const struct cl
 const char *old_values_operator(const struct old_values *old_values, int64_t changed_ms)
 {
 	const struct old_value *latest = old_values->latest;
-	if (latest == NULL || latest->action == NULL || changed_ms > latest->at_ms ||
-	    changed_ms < latest->at_ms - SEEN_MS)
+	if (latest == NULL || latest->action == NULL || llabs(changed_ms - latest->at_ms) > SEEN_MS)
 		return NULL;
 	return latest->by;
 }
