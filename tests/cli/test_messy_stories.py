@@ -40,7 +40,8 @@ ONE_FIGURE = {"only some requests fail": 108, "a standby costs a few requests": 
               "without access, HAProxy's poll times out before Pacemaker's": 86441418,
               "requests fail just after access is lost": 86441172,
               "the end of a third outage reaches the hook late": 86441976,
-              "a stop is the cause until the service is back": 91000061}
+              "a stop is the cause until the service is back": 91000061,
+              "one held alert spans two incidents": 92001175}
 
 
 class MessyStories(Case):
@@ -60,6 +61,11 @@ class MessyStories(Case):
         shown = play("--messy=aftershock", "--show", "1")
         self.assertRegex(shown, r"\ds card: node\d was lost and fenced")
         self.assertNotRegex(shown, r"(?m)^(split|hidden|fencing|invented|crash):")
+
+    def test_a_card_does_not_await_a_node_that_is_online(self):
+        frames = play("--messy=lost", "--show-frames", "1").split(" holter  local ")
+        cards = {(card[1], "3/3 online" in frame) for frame in frames if (card := re.search(r"│>✗ node1 (was fenced[a-z ]*?) +[(│]", frame))}
+        self.assertEqual(cards, {("was fenced and has not rejoined yet", False), ("was fenced", True)})
 
     def test_the_loss_of_a_node_does_not_hide_an_earlier_outage(self):
         shown = play("--messy=overlap", "--show", "1")

@@ -13,9 +13,11 @@
 #include "base/clock.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "diagnosis/path/graph.h"
 #include "diagnosis/wording/activity.h"
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/sentence.h"
+#include "model/cluster.h"
 
 struct item item_of_incident(const struct problems *problems, const struct live_incident *incident)
 {
@@ -176,6 +178,15 @@ const char *item_activity(const struct item *item, struct arena *arena)
 	return activity_of_incident(item->problems, item->incident, arena);
 }
 
+/* A node stays the cause until its return has lasted, while the grid already shows it online. */
+static bool item_has_rejoined(const struct item *item)
+{
+	const struct path *path = item->problems->path;
+	return item->cause->id == PROBLEM_NODE_OFFLINE && !item->is_current && path != NULL &&
+	       pacemaker_node_is_online(
+		       cluster_pacemaker_node(path->cluster, item->cause->subject));
+}
+
 struct statement item_statement(const struct item *item)
 {
 	if (item->is_alone)
@@ -190,7 +201,7 @@ struct statement item_statement(const struct item *item)
 		statement.missed = item->cause->statement.missed;
 		statement.is_down = item->cause->statement.is_down;
 	}
-	const bool is_held = headline_is_held(item->incident);
+	const bool is_held = headline_is_held(item->incident) || item_has_rejoined(item);
 	if (!item->is_current || is_held) {
 		statement.missed = (struct names){ 0 };
 		statement.then = NULL;
