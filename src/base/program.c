@@ -80,7 +80,7 @@ const char *program_self(void)
 		ssize_t len = readlink("/proc/self/exe", own.self, sizeof(own.self) - 1);
 		own.self[len > 0 ? len : 0] = '\0';
 	}
-	return own.self[0] == '\0' ? NULL : own.self;
+	return text_if_empty(own.self, NULL);
 }
 
 void program_note_sudo_command(void)
@@ -98,12 +98,12 @@ void program_note_sudo_command(void)
 
 const char *program_sudo_command(void)
 {
-	return own.sudo_command[0] == '\0' ? "sudo holter" : own.sudo_command;
+	return text_if_empty(own.sudo_command, "sudo holter");
 }
 
 const char *program_bundle(void)
 {
-	return own.bundle[0] == '\0' ? NULL : own.bundle;
+	return text_if_empty(own.bundle, NULL);
 }
 
 /* Appends the path of `name`, which is in this folder of a bundle, or else of an installation. */
@@ -151,12 +151,12 @@ void program_search_sbin(void)
 	static const char *const folders[] = { "/usr/local/sbin", "/usr/sbin", "/sbin" };
 	const char *path = getenv("PATH");
 	struct bytes longer = { 0 };
-	path = path == NULL ? PATH_DEFAULT : path;
+	path = text_or(path, PATH_DEFAULT);
 	if (!has_folder(path, SUDO_FOLDER))
 		bytes_append_string(&longer, SUDO_FOLDER);
 	/* An empty name between two colons would be the current folder. */
 	if (path[0] != '\0')
-		bytes_printf(&longer, "%s%s", longer.len == 0 ? "" : ":", path);
+		bytes_join(&longer, ":", "%s", path);
 	for (size_t i = 0; i < ARRAY_SIZE(folders); i++) {
 		if (!has_folder(longer.data, folders[i]))
 			bytes_printf(&longer, ":%s", folders[i]);

@@ -177,8 +177,7 @@ bool collector_outcome_check(const struct outcome *outcome, int max_status, stru
 	switch (outcome->transport) {
 	case TRANSPORT_OK: break;
 	case TRANSPORT_FAILED:
-		return error_set(err, "%s%s",
-				 outcome->reason[0] == '\0' ? "failed" : outcome->reason,
+		return error_set(err, "%s%s", text_if_empty(outcome->reason, "failed"),
 				 socket_hint(outcome));
 	case TRANSPORT_TIMEOUT:
 		return error_set(err, "timed out after %s",

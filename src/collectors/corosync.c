@@ -145,7 +145,7 @@ static const char *links_missed(const struct outcome *outcomes, size_t count,
 				const struct corosync_found *found, char *out, size_t size)
 {
 	struct error err;
-	const char *why = found->links_error == NULL ? "" : found->links_error;
+	const char *why = text_or(found->links_error, "");
 	/* A ring may be faulty only where one is told. */
 	int max_status = found->links ? CFGTOOL_MAX_STATUS : 0;
 	if (why[0] == '\0' && count == 2) {

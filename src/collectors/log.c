@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "collectors/ask.h"
@@ -54,7 +55,7 @@ struct parser {
 
 static const char *log_path(const struct source *source)
 {
-	return source->log != NULL ? source->log : PCMK_LOG;
+	return text_or(source->log, PCMK_LOG);
 }
 
 /* A log is a machine's: a CIB in a file has none. */
@@ -72,7 +73,7 @@ static size_t log_request(const struct source *source, struct arena *arena,
 			  struct request requests[COLLECTOR_REQUESTS_MAX], struct error *err)
 {
 	const char **argv = arena_array(arena, 6, sizeof(*argv));
-	if (source->log != NULL && strcmp(source->log, "none") == 0)
+	if (same_text(source->log, "none"))
 		return error_set(err, "Pacemaker's log file is disabled (PCMK_logfile=none)");
 	if (source_has_past_log(source)) {
 		requests[0].kind = REQUEST_FILE;

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/collector.h"
 #include "collectors/list.h"
@@ -70,7 +71,7 @@ static const struct pacemaker *read_status(const struct bytes *text, struct aren
 static const char *last_document(const struct bytes *text)
 {
 	static const char begin[] = "<pacemaker-result";
-	const char *last = text->data == NULL ? "" : text->data;
+	const char *last = text_or(text->data, "");
 	for (const char *at = strstr(last, begin); at != NULL; at = strstr(at + 1, begin))
 		last = at;
 	return last;

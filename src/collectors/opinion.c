@@ -111,7 +111,7 @@ static bool on_start(void *user, int word, const char *name, struct error *err)
 	o->epoch = number_of(root, EPOCH);
 	o->num_updates = number_of(root, NUM_UPDATES);
 	o->dc = text_of(root, DC_UUID);
-	if (o->dc != NULL && strcmp(o->dc, "0") == 0)
+	if (same_text(o->dc, "0"))
 		o->dc = NULL;
 	int64_t quorum = number_of(root, HAVE_QUORUM);
 	o->quorate = quorum < 0 ? TRI_UNKNOWN : quorum > 0 ? TRI_TRUE : TRI_FALSE;

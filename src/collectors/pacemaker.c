@@ -58,8 +58,7 @@ static bool may_be_fenced(const struct pacemaker *told, const struct pacemaker *
 		for (size_t k = 0; k < before->node_count; k++) {
 			const struct pcmk_node *was = &before->nodes[k];
 			bool there = was->online == TRI_TRUE && was->shutdown != TRI_TRUE;
-			if (was->name != NULL && strcmp(was->name, now->name) == 0 &&
-			    (there || was->unclean == TRI_TRUE))
+			if (same_text(was->name, now->name) && (there || was->unclean == TRI_TRUE))
 				return true;
 		}
 	}
@@ -435,7 +434,7 @@ static void explain(const struct parser *parser, const struct pacemaker_verdict 
 	const char *name = who(parser->source);
 	if (verdict->disconnected)
 		error_set(err, "%s is not connected to the cluster: %s", name,
-			  verdict->errors[0] == '\0' ? "no reason given" : verdict->errors);
+			  text_if_empty(verdict->errors, "no reason given"));
 	else if (verdict->errors[0] != '\0')
 		error_set(err, "%s reports: %s", name, verdict->errors);
 	else if (verdict->code > 0)

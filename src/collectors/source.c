@@ -333,7 +333,7 @@ static bool refuse_kind(const char *spec, enum section_kind section, struct erro
 	struct bytes forms = { 0 };
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++) {
 		if ((kinds[i].sections & 1u << section) != 0)
-			bytes_printf(&forms, "%s%s", forms.len == 0 ? "" : ", ", kinds[i].form);
+			bytes_join(&forms, ", ", "%s", kinds[i].form);
 	}
 	char shown[64];
 	char clean[64];

@@ -18,6 +18,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/same.h"
+#include "base/text.h"
 #include "collectors/ask.h"
 #include "config/chosen.h"
 #include "engine/day_summary.h"
@@ -522,7 +523,7 @@ static bool fleet_must_keep(const struct fleet *fleet, const struct member *memb
 static void fleet_set_labels(struct member *member, const struct labels *now)
 {
 	const char *before = member->labels.text;
-	if (before == now->text || (before != NULL && same_text(before, now->text)))
+	if (same_or_none(before, now->text))
 		return;
 	struct arena *arena = arena_new();
 	member->labels = labels_copy(now, arena);
@@ -711,7 +712,7 @@ struct world fleet_world(const struct fleet *fleet)
 		.count = fleet->count,
 		.worst_first = fleet->worst_first,
 		.listing = fleet->listing,
-		.list_error = fleet->list_trouble[0] == '\0' ? NULL : fleet->list_trouble,
+		.list_error = text_if_empty(fleet->list_trouble, NULL),
 		.group_by = settings_text(fleet->settings, OPT_GROUP_BY),
 		.current = fleet->current,
 		.now_ms = fleet_shown_ms(fleet, now_ms),

@@ -85,8 +85,8 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (any)
-		report_doc_more(doc, "For details: holter incident TIME%s%s",
-				report->path == NULL ? "" : " ", text_or(report->path, ""));
+		report_doc_more(doc, "For details: holter incident TIME%s",
+				arena_prefixed(doc->arena, " ", report->path));
 }
 
 /* The page */
@@ -223,8 +223,8 @@ static const char *incident_events_command(struct report_doc *doc,
 					   const struct incident *incident)
 {
 	int64_t to_ms = incident_end_ms(report, incident);
-	return report_doc_text(doc, "holter events%s%s --since=%s --until=%s",
-			       report->path == NULL ? "" : " ", text_or(report->path, ""),
+	return report_doc_text(doc, "holter events%s --since=%s --until=%s",
+			       arena_prefixed(doc->arena, " ", report->path),
 			       CLOCK_RFC3339(incident->from_ms), CLOCK_RFC3339(to_ms + 1000));
 }
 

@@ -4,6 +4,7 @@
 /* The CIB, what is joined by it, and the applications, in the JSON snapshot. */
 
 #include "base/arena.h"
+#include "base/text.h"
 #include "model/application.h"
 #include "model/cib.h"
 #include "model/network/network.h"
@@ -26,8 +27,7 @@ void emit_configuration(struct emitter *e, const struct snapshot *snapshot)
 		fencing += cib_is_fencing(&c->resources[i]);
 	emit_open(e, "configuration", '{', false);
 	emit_text(e, "state", fetch_state_name(snapshot->cib_status.state));
-	emit_text(e, "error",
-		  snapshot->cib_status.reason[0] == '\0' ? NULL : snapshot->cib_status.reason);
+	emit_text(e, "error", text_if_empty(snapshot->cib_status.reason, NULL));
 	emit_text(e, "feature_set", c->feature_set);
 	emit_number(e, "admin_epoch", c->admin_epoch);
 	emit_number(e, "epoch", c->epoch);

@@ -180,7 +180,7 @@ static void put_heading(struct sheet *sheet, const struct problems *problems, st
 	if (counts[0] == '\0' && item_first(problems).cause != NULL)
 		sheet_heading(sheet, "Notices: %zu", problems->lines[SEVERITY_INFO]);
 	else
-		sheet_heading(sheet, "Problems: %s", counts[0] != '\0' ? counts : "none");
+		sheet_heading(sheet, "Problems: %s", text_if_empty(counts, "none"));
 }
 
 /* An item with its other roots and all effects. Those of a line for several are only counted. */

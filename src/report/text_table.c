@@ -17,8 +17,8 @@ void text_not_shown(struct sheet *sheet, const struct mark_counts *hidden, const
 	struct bytes counts = { 0 };
 	for (int mark = MARK_COUNT - 1; mark >= 0; mark--) {
 		if (hidden->of[mark] > 0)
-			bytes_printf(&counts, "%s%zu %s", counts.len > 0 ? ", " : "",
-				     hidden->of[mark], mark_word((enum mark)mark));
+			bytes_join(&counts, ", ", "%zu %s", hidden->of[mark],
+				   mark_word((enum mark)mark));
 	}
 	if (counts.len > 0)
 		sheet_line(sheet, TEXT_INDENT,

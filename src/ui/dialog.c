@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "ui/surface.h"
 
 #define WIDTH      76 /* of a text that is read with ease … */
@@ -192,7 +193,7 @@ static void dialog_draw_more(const struct dialog *dialog, struct surface *surfac
 	if (more > 0)
 		surface_printf(surface, inside, inside.x, inside.y + seen,
 			       warns ? ROLE_WARNING : ROLE_KEY, "%s: %d more line%s%s",
-			       rest > 0 ? "PgDn" : "PgUp", more, more == 1 ? "" : "s", note);
+			       rest > 0 ? "PgDn" : "PgUp", more, text_plural(more), note);
 }
 
 void dialog_draw(struct dialog *dialog, struct surface *surface, struct rect area)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/num.h"
+#include "base/same.h"
 #include "base/text.h"
 
 #define FUNCTION_KEYS 63 /* as many as terminfo can name */
@@ -71,7 +72,7 @@ bool key_parse(const char *name, struct key *out)
 		key = (struct key){ .kind = KEY_FUNCTION, .code = (uint32_t)number };
 	} else {
 		for (int i = KEY_OTHER + 1; i < KEY_CODE_COUNT; i++) {
-			if (names[i] != NULL && strcmp(name, names[i]) == 0)
+			if (same_text(name, names[i]))
 				key.kind = (enum key_code)i;
 		}
 	}

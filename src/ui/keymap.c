@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/same.h"
 
 static const struct binding_row rows[] = {
 #define X(id, name, key, group, label, brief, help) [id] = { name, key, group, label, brief, help },
@@ -52,7 +53,7 @@ const struct binding_row *binding_row(enum binding binding)
 enum binding binding_find(const char *name)
 {
 	for (int i = BINDING_NONE + 1; i < BINDING_COUNT; i++) {
-		if (rows[i].name != NULL && strcmp(rows[i].name, name) == 0)
+		if (same_text(rows[i].name, name))
 			return (enum binding)i;
 	}
 	return BINDING_NONE;

@@ -44,7 +44,7 @@ static void make_note(struct page *page, const struct menu *menu, int labels, in
 	if (menu->count == 0 || widest_line(menu, labels) <= width)
 		return;
 	const char *note = menu->entries[menu->cursor].note;
-	page_add(page, ROLE_TEXT, LETTER_WIDTH, note != NULL ? note : "");
+	page_add(page, ROLE_TEXT, LETTER_WIDTH, text_or(note, ""));
 }
 
 /* The whole note at the foot of the box. Returns what is left for the entries. */

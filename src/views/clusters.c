@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "report/tables/groups.h"
 
@@ -46,8 +47,7 @@ static const struct world_cluster *selected_cluster(struct clusters *s, const st
 	struct subject subject;
 	table_pane_subject(&s->pane, view_cluster(world), world->now_ms, &subject);
 	for (size_t i = 0; i < world->count && subject.kind == SUBJECT_CLUSTER; i++) {
-		if (world->clusters[i].name != NULL &&
-		    strcmp(world->clusters[i].name, subject.key) == 0)
+		if (same_text(world->clusters[i].name, subject.key))
 			return &world->clusters[i];
 	}
 	return NULL;

@@ -55,7 +55,7 @@ static void done(void *state)
 
 static void add_fact(struct page *page, const char *label, const char *text)
 {
-	if (text != NULL && text[0] != '\0')
+	if (!text_is_empty(text))
 		page_pair(page, ROLE_DIM, 2, label, ROLE_TEXT, FACTS_INDENT, text);
 }
 
@@ -78,7 +78,7 @@ static struct rect draw_facts(const struct cluster *cluster, struct surface *sur
 	page_begin(&page, rect.width);
 	const char *quorum = facts_quorum(cluster, arena, &mark);
 	page_pair(&page, ROLE_DIM, 2, "quorum", ROLE_STRONG, FACTS_INDENT,
-		  quorum != NULL ? quorum : "unknown");
+		  text_or(quorum, "unknown"));
 	/* Where there is room to learn from it. */
 	if (rect.height >= WORDS_FROM)
 		add_fact(&page, "votes", facts_arithmetic(c, arena));
@@ -86,9 +86,9 @@ static struct rect draw_facts(const struct cluster *cluster, struct surface *sur
 	add_fact(&page, "ring", c->ring_id);
 	if (c->transport != NULL || c->provider != NULL)
 		add_fact(&page, "transport",
-			 arena_printf(arena, "%s%s%s", c->transport != NULL ? c->transport : "",
+			 arena_printf(arena, "%s%s%s", text_or(c->transport, ""),
 				      c->transport != NULL && c->provider != NULL ? ", " : "",
-				      c->provider != NULL ? c->provider : ""));
+				      text_or(c->provider, "")));
 	add_fact(&page, "local node", local_name(c));
 	int height = (int)page.count < rect.height ? (int)page.count : rect.height;
 	page_draw(&page, surface, (struct rect){ rect.x, rect.y, rect.width, height });
@@ -127,7 +127,7 @@ static void link_words(const struct coro_link *link, const char *word, int colum
 	char latency[32] = "";
 	char downs[32] = "";
 	const char *gap = link->address != NULL ? " " : "";
-	const char *address = link->address != NULL ? link->address : "";
+	const char *address = text_or(link->address, "");
 	if (link->connected == TRI_TRUE && link->latency_us >= 0)
 		snprintf(latency, sizeof(latency), " %" PRId64 "us", link->latency_us);
 	if (link->down_count > 0)
@@ -183,7 +183,7 @@ static int draw_links(const struct world_cluster *wc, struct surface *surface, s
 		const char *name = corosync_node_name(cluster, node);
 		snprintf(id, sizeof(id), "node %" PRId64, node->id);
 		surface_fit(surface, rect, rect.x + 2, y, name_width - 1, ROLE_STRONG,
-			    name != NULL ? name : id);
+			    text_or(name, id));
 		for (size_t i = 0; i < node->link_count; i++, row++) {
 			int at = 0;
 			while (at < count && ids[at] != node->links[i].id)

@@ -6,9 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/short_names.h"
+#include "base/text.h"
 #include "base/vec.h"
 #include "model/tri.h"
 #include "report/tables/list.h"
@@ -107,8 +109,8 @@ static void add_failures(struct details *d, size_t index)
 		if (!titled)
 			details_section_of(d, "Failed actions", SECTION_PACEMAKER);
 		titled = true;
-		bytes_printf(&text, "%s: %s", f->task != NULL ? f->task : f->key,
-			     f->rc_text != NULL ? f->rc_text : "failed");
+		bytes_printf(&text, "%s: %s", text_or(f->task, f->key),
+			     text_or(f->rc_text, "failed"));
 		if (f->status != NULL)
 			bytes_printf(&text, " (%s)", f->status);
 		if (f->exit_reason != NULL)
@@ -116,7 +118,7 @@ static void add_failures(struct details *d, size_t index)
 		if (f->last_change.text != NULL)
 			bytes_printf(&text, ", %s",
 				     details_when(d, &f->last_change, when, sizeof(when)));
-		details_row(d, f->node != NULL ? f->node : "?", ROLE_WARNING, text.data);
+		details_row(d, text_or(f->node, "?"), ROLE_WARNING, text.data);
 		details_link_row(d, &failures_table, i);
 		bytes_done(&text);
 	}
@@ -152,18 +154,17 @@ static void add_operation(struct details *d, const struct done *done)
 	struct bytes text = { 0 };
 	char when[96];
 	char took[32];
-	bytes_printf(&text, "%s %s", done->history->resource, o->task != NULL ? o->task : "?");
+	bytes_printf(&text, "%s %s", done->history->resource, text_or(o->task, "?"));
 	if (o->interval_ms > 0)
 		bytes_printf(&text, " interval=%s",
 			     clock_duration(o->interval_ms, took, sizeof(took)));
-	bytes_printf(&text, ": %s", o->rc_text != NULL ? o->rc_text : "?");
+	bytes_printf(&text, ": %s", text_or(o->rc_text, "?"));
 	if (o->exec_ms >= 0)
 		bytes_printf(&text, ", took %s", clock_duration(o->exec_ms, took, sizeof(took)));
 	if (o->last_change.text != NULL)
 		bytes_printf(&text, ", %s", details_when(d, &o->last_change, when, sizeof(when)));
 	const char *node = done->history->node;
-	details_row(d, node == NULL ? "?" : node, is_usual(o->rc) ? ROLE_TEXT : ROLE_WARNING,
-		    text.data);
+	details_row(d, text_or(node, "?"), is_usual(o->rc) ? ROLE_TEXT : ROLE_WARNING, text.data);
 	bytes_done(&text);
 }
 
@@ -217,8 +218,8 @@ static void add_pairs(struct details *d, const char *title, const struct cib_pai
 		if (i == 0)
 			details_say(d, ROLE_STRONG, "%s", title);
 		details_rowf(d, "", ROLE_TEXT, "%s = %s%s%s%s%s", pair->name, pair->value,
-			     pair->from != NULL ? "  (from " : "",
-			     pair->from != NULL ? pair->from : "", pair->from != NULL ? ")" : "",
+			     pair->from != NULL ? "  (from " : "", text_or(pair->from, ""),
+			     pair->from != NULL ? ")" : "",
 			     pair->conditional ? "  (rule-based)" : "");
 	}
 	short_names_resume(names);
@@ -226,11 +227,11 @@ static void add_pairs(struct details *d, const char *title, const struct cib_pai
 
 static void add_configured_operation(struct details *d, const struct cib_operation *o)
 {
-	details_rowf(d, "", ROLE_TEXT, "%s%s%s%s%s%s%s%s%s%s", o->name != NULL ? o->name : "?",
-		     o->role != NULL ? " role=" : "", o->role != NULL ? o->role : "",
+	details_rowf(d, "", ROLE_TEXT, "%s%s%s%s%s%s%s", text_or(o->name, "?"),
+		     arena_prefixed(d->arena, " role=", o->role),
 		     o->interval_ms > 0 ? " interval=" : "", o->interval_ms > 0 ? o->interval : "",
-		     o->timeout != NULL ? " timeout=" : "", o->timeout != NULL ? o->timeout : "",
-		     o->on_fail != NULL ? " on-fail=" : "", o->on_fail != NULL ? o->on_fail : "",
+		     arena_prefixed(d->arena, " timeout=", o->timeout),
+		     arena_prefixed(d->arena, " on-fail=", o->on_fail),
 		     o->enabled == TRI_FALSE ? " enabled=false" : "");
 }
 

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/short_names.h"
 #include "base/text.h"
 #include "model/action_note.h"
@@ -117,13 +118,13 @@ static size_t add_bans(struct details *d, const struct cluster_node *node)
 	for (size_t i = 0; p != NULL && i < p->ban_count && shown < ROWS_MAX; i++) {
 		const struct pcmk_ban *ban = &p->bans[i];
 		char score[32];
-		if (ban->node == NULL || strcmp(ban->node, node->name) != 0)
+		if (!same_text(ban->node, node->name))
 			continue;
 		/* A rule is as it was meant; what a person has left behind is told as a problem. */
 		details_rowf(d, "banned", ROLE_TEXT, "%s%s by %s, score %s",
-			     ban->resource != NULL ? ban->resource : "?",
+			     text_or(ban->resource, "?"),
 			     ban->promoted_only == TRI_TRUE ? " (Promoted role)" : "",
-			     ban->id != NULL ? ban->id : "a rule",
+			     text_or(ban->id, "a rule"),
 			     details_score(ban->score, score, sizeof(score)));
 		details_link_row(d, &bans_table, i);
 		shown++;
@@ -198,7 +199,7 @@ static void add_kept_away(struct details *d, const struct scores *scores, size_t
 		if (!is_kept_away(scores, i, end, node) || details_node_is_bundled(d, name, len) ||
 		    is_banned(d, name, len, scores->nodes[node]) || found++ >= ROWS_MAX)
 			continue;
-		bytes_printf(&text, "%s%.*s", text.len > 0 ? ", " : "", (int)len, name);
+		bytes_join(&text, ", ", "%.*s", (int)len, name);
 	}
 	if (found > ROWS_MAX)
 		bytes_printf(&text, " and %zu more", found - ROWS_MAX);
@@ -253,10 +254,8 @@ static void add_attributes(struct details *d, const struct cluster_node *node)
 		if (action_note_is_attribute(a->name))
 			continue;
 		shown++;
-		details_rowf(d, "", ROLE_TEXT, "%s = %s%s%s", a->name,
-			     a->value != NULL ? a->value : "",
-			     a->expected != NULL ? ", expected " : "",
-			     a->expected != NULL ? a->expected : "");
+		details_rowf(d, "", ROLE_TEXT, "%s = %s%s", a->name, text_or(a->value, ""),
+			     arena_prefixed(d->arena, ", expected ", a->expected));
 	}
 	short_names_resume(names);
 	if (shown == 0)
@@ -271,7 +270,7 @@ static void add_configuration(struct details *d, const struct cluster_node *node
 	size_t shown = 0;
 	for (size_t i = 0; i < cib->node_count; i++) {
 		const struct cib_node *n = &cib->nodes[i];
-		if (n->name == NULL || strcmp(n->name, node->name) != 0)
+		if (!same_text(n->name, node->name))
 			continue;
 		for (size_t u = 0; u < n->utilization.count; u++) {
 			const struct cib_pair *pair = &n->utilization.items[u];
@@ -351,7 +350,7 @@ static void add_devices(struct details *d, const char *node)
 		if (!found->is_match)
 			continue;
 		details_rowf(d, "level", ROLE_TEXT, "%d: %s", (int)level->index,
-			     level->devices != NULL ? level->devices : "?");
+			     text_or(level->devices, "?"));
 		shown++;
 	}
 	vec_done(&levels);
@@ -361,7 +360,7 @@ static void add_devices(struct details *d, const char *node)
 		if (covers == TRI_FALSE)
 			continue;
 		details_rowf(d, covers == TRI_TRUE ? "device" : "possible device", ROLE_TEXT,
-			     "%s  %s", device->id, device->agent != NULL ? device->agent : "");
+			     "%s  %s", device->id, text_or(device->agent, ""));
 		details_link_resource(d, device->id);
 		shown++;
 	}
@@ -464,10 +463,9 @@ static void add_fencing(struct details *d, const char *node)
 		const struct pcmk_fencing *e = &p->fencing[i];
 		struct bytes text = { 0 };
 		char when[96];
-		if (e->target == NULL || strcmp(e->target, node) != 0)
+		if (!same_text(e->target, node))
 			continue;
-		bytes_printf(&text, "%s %s", e->action != NULL ? e->action : "fencing",
-			     e->status != NULL ? e->status : "");
+		bytes_printf(&text, "%s %s", text_or(e->action, "fencing"), text_or(e->status, ""));
 		if (e->delegate != NULL)
 			bytes_printf(&text, " by %s", e->delegate);
 		if (e->completed.text != NULL)

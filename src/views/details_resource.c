@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -142,9 +143,8 @@ static void add_asked_constraints(struct details *d, const char *name)
 	for (size_t i = 0; i < c->location_count; i++) {
 		const struct why_location *l = &c->locations[i];
 		details_rowf(d, "location", ROLE_TEXT, "%s on %s, score %s  (%s)",
-			     l->resource != NULL ? l->resource : "?",
-			     l->node != NULL ? l->node : "?", l->score != NULL ? l->score : "?",
-			     l->id != NULL ? l->id : "no id");
+			     text_or(l->resource, "?"), text_or(l->node, "?"),
+			     text_or(l->score, "?"), text_or(l->id, "no id"));
 		details_link(d, SUBJECT_NODE, l->node);
 	}
 	for (size_t i = 0; i < c->colocation_count; i++)
@@ -179,8 +179,8 @@ static bool holds(const struct cib *cib, const struct cib_constraint *c, const c
 /* Which resources fit a pattern Pacemaker has told: one from a cluster is not run here, as it may take all memory. */
 static bool is_told(const struct details *d, const struct cib_constraint *c, const char *id)
 {
-	const struct asked *asked = asked_find(d->wc->asked, d->wc->asked_count,
-					       SECTION_CONSTRAINTS, id == NULL ? "" : id);
+	const struct asked *asked =
+		asked_find(d->wc->asked, d->wc->asked_count, SECTION_CONSTRAINTS, text_or(id, ""));
 	if (c->pattern == NULL || asked == NULL || asked->section == NULL)
 		return false;
 	const struct why_constraints *told = asked->section->data.constraints;
@@ -244,10 +244,10 @@ static void add_application(struct details *d, size_t index)
 				continue;
 			const struct datastore_list_member *member =
 				datastore_list_find(cluster, a, part->node);
-			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s%s%s",
+			details_rowf(d, part->node, ROLE_TEXT, "%s%s%s%s%s",
 				     application_role_word(part->role),
-				     part->site == NULL ? "" : ", site ", text_or(part->site, ""),
-				     part->sync == NULL ? "" : ", ", text_or(part->sync, ""),
+				     arena_prefixed(d->arena, ", site ", part->site),
+				     arena_prefixed(d->arena, ", ", part->sync),
 				     member == NULL ? "" : "; server: ",
 				     member == NULL ? "" : member->text);
 			details_link(d, SUBJECT_NODE, part->node);

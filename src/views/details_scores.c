@@ -174,7 +174,7 @@ static void append_reason(struct bytes *text, const char *fmt, ...)
 {
 	char reason[256];
 	TEXT_FORMAT(reason, fmt);
-	bytes_printf(text, "%s%s", text->len > 0 ? "; " : "", reason);
+	bytes_join(text, "; ", "%s", reason);
 }
 
 /* How it stands on a node: MARK_NONE where it is not there, MARK_UNKNOWN where that was so before the node became UNCLEAN. */

@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "model/day.h"
 #include "model/problem.h"
 #include "ui/keymap.h"
@@ -271,7 +272,7 @@ static void event_lines_write_summary(struct bytes *title, bool is_day, size_t c
 	if (critical > 0)
 		bytes_printf(title, "%zu critical, ", critical);
 	if (warnings > 0)
-		bytes_printf(title, "%zu warning%s, ", warnings, warnings == 1 ? "" : "s");
+		bytes_printf(title, "%zu warning%s, ", warnings, text_plural(warnings));
 	bytes_append_string(title, "all resolved");
 }
 

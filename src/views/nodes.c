@@ -40,7 +40,7 @@ static void add_list(struct page *page, const char *label, const struct bytes *t
 
 static void append_word(struct bytes *text, const char *word)
 {
-	bytes_printf(text, "%s%s", text->len > 0 ? ", " : "", word);
+	bytes_join(text, ", ", "%s", word);
 }
 
 /* Each leaf on the node, with its role where that says more than Started. On one that is UNCLEAN nobody knows what runs. */
@@ -93,8 +93,8 @@ static void add_servers(struct page *page, const struct world_cluster *wc,
 		else if (merged_server_use(server) == SERVER_STANDBY)
 			append_word(&standby, r->proxy);
 		else
-			bytes_printf(&other, "%s%s/%s %s", other.len > 0 ? ", " : "", r->proxy,
-				     r->name, r->status != NULL ? r->status : "?");
+			bytes_join(&other, ", ", "%s/%s %s", r->proxy, r->name,
+				   text_or(r->status, "?"));
 	}
 	if (other.len > 0)
 		page_pair(page, ROLE_WARNING, LABEL_INDENT, "not up", ROLE_WARNING, TEXT_INDENT,
@@ -114,10 +114,10 @@ static void add_links(struct page *page, const struct cluster_node *node)
 		return;
 	for (size_t i = 0; i < node->coro->link_count; i++) {
 		const struct coro_link *link = &node->coro->links[i];
-		bytes_printf(&text, "%slink %d %s", text.len > 0 ? ", " : "", (int)link->id,
-			     link->connected == TRI_TRUE    ? "connected"
-			     : link->connected == TRI_FALSE ? "DISCONNECTED"
-							    : "unknown");
+		bytes_join(&text, ", ", "link %d %s", (int)link->id,
+			   link->connected == TRI_TRUE    ? "connected"
+			   : link->connected == TRI_FALSE ? "DISCONNECTED"
+							  : "unknown");
 		/* Of a link that is down it is what was measured before. */
 		if (link->connected == TRI_TRUE && link->latency_us >= 0)
 			bytes_printf(&text, " (%" PRId64 "us)", link->latency_us);
@@ -135,8 +135,7 @@ static void add_attributes(struct page *page, const struct cluster_node *node)
 		const struct pcmk_attribute *a = &node->pcmk->attributes[i];
 		if (action_note_is_attribute(a->name))
 			continue;
-		bytes_printf(&text, "%s%s=%s", text.len > 0 ? ", " : "", a->name,
-			     a->value != NULL ? a->value : "");
+		bytes_join(&text, ", ", "%s=%s", a->name, text_or(a->value, ""));
 	}
 	struct short_names *names = short_names_suspend();
 	add_list(page, "attributes", &text);

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "report/problems/effect_lines.h"
 #include "report/tables/list.h"
 #include "report/tables/words.h"
@@ -306,7 +307,7 @@ static void draw_heading(const struct overview_problems *state, const struct wor
 		snprintf(title, sizeof(title), "Recent incidents");
 	else if (effects > 0)
 		snprintf(title, sizeof(title), "%s: %zu, with %zu effect%s", word, count, effects,
-			 effects == 1 ? "" : "s");
+			 text_plural(effects));
 	else
 		snprintf(title, sizeof(title), "%s: %zu", word, count);
 	struct arena *arena = arena_new();

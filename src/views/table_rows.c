@@ -203,8 +203,10 @@ void table_rows_sort(struct table_rows *rows, size_t column, bool descending)
 
 void table_rows_worst_first(struct table_rows *rows, bool worst_first)
 {
-	rows->changed = rows->changed || rows->worst_first != worst_first;
-	rows->reordered = rows->reordered || rows->worst_first != worst_first;
+	if (rows->worst_first == worst_first)
+		return;
+	rows->changed = true;
+	rows->reordered = true;
 	rows->worst_first = worst_first;
 }
 

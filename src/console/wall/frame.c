@@ -61,10 +61,10 @@ static void frame_draw_others(const struct picture *picture, struct surface *sur
 	}
 	if (wrong > 0)
 		surface_printf(surface, line, x, y, ROLE_WARNING, "%zu other%s, %zu not OK", rest,
-			       rest == 1 ? "" : "s", wrong);
+			       text_plural(rest), wrong);
 	else if (rest > 0)
 		surface_printf(surface, line, x, y, ROLE_DIM, "%zu other cluster%s OK", rest,
-			       rest == 1 ? "" : "s");
+			       text_plural(rest));
 }
 
 struct rect frame_draw(const struct frame *frame, const struct picture *picture,

@@ -36,8 +36,7 @@ static void diff_sources(struct diff *d)
 		if (visibility_has_failed(now)) {
 			said.verb = VERB_CANNOT;
 			snprintf(state, sizeof(state), "read %s", SOURCE_TITLE(now->name));
-			said.why = now->status.reason[0] == '\0' ? "reason unknown"
-								 : now->status.reason;
+			said.why = text_if_empty(now->status.reason, "reason unknown");
 		} else if (visibility_is_stale(now)) {
 			said.verb = VERB_HAS;
 			snprintf(state, sizeof(state), "no recent data from %s",

@@ -121,11 +121,11 @@ const char *change_check_text(const struct hap_row *row, struct arena *arena)
 {
 	const char *status = row->texts[HAP_CHECK_STATUS];
 	const char *text = row->texts[HAP_LAST_CHK];
-	if (row->status != NULL && strstr(row->status, "(agent)") != NULL) {
+	if (text_contains(row->status, "(agent)")) {
 		status = row->texts[HAP_AGENT_STATUS];
 		text = row->texts[HAP_LAST_AGT];
 	}
-	if (text == NULL || text[0] == '\0')
+	if (text_is_empty(text))
 		text = row->texts[HAP_CHECK_DESC];
 	text = text == NULL ? "" : text + strspn(text, " ");
 	status = text_or(status, "");

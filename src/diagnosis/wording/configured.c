@@ -283,7 +283,7 @@ bool configured_has_setting(const char *settings, const char *kind)
 {
 	char start[64];
 	snprintf(start, sizeof(start), CONFIGURED_END "%s" CONFIGURED_CELL, kind);
-	return settings != NULL && strstr(settings, start) != NULL;
+	return text_contains(settings, start);
 }
 
 static const char *configured_pair_kind(const struct configured_item *item)

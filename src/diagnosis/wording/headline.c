@@ -433,7 +433,7 @@ static void headline_add_requests(struct bytes *out, const struct live_incident 
 		was_down && live_incident_in_hindsight(incident).location.depth >= DEPTH_FRONT;
 	if (count > 0)
 		bytes_printf(out, "; %s%" PRId64 " request%s failed", is_partial ? "at least " : "",
-			     count, count == 1 ? "" : "s");
+			     count, text_plural(count));
 }
 
 const char *headline_costs(const struct live_incident *incident, struct arena *arena)

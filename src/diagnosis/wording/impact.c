@@ -117,7 +117,7 @@ static const char *impact_partition(const struct impact *impact, struct arena *a
 const char *impact_backend_down(const struct impact *impact, const char *who, struct arena *arena)
 {
 	const char *unread = arena_printf(arena, "%zu other HAProxy instance%s not monitored",
-					  impact->unread, impact->unread == 1 ? "" : "s");
+					  impact->unread, text_plural(impact->unread));
 	if (impact->certainty == IMPACT_CERTAIN)
 		return arena_printf(arena, "clients connect through %s (%s) and cannot use %s",
 				    impact->node, impact->address, who);

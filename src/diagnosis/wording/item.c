@@ -302,9 +302,8 @@ const char *item_counts(const struct problems *problems, const struct item *show
 		const bool is_shown = shown != NULL && shown->severity == words[i].severity;
 		const size_t count = counts[words[i].severity] - is_shown;
 		if (count > 0)
-			bytes_printf(&out, "%s%zu %s%s", out.len == 0 ? "" : ", ", count,
-				     is_shown ? "more " : "",
-				     count == 1 ? words[i].one : words[i].many);
+			bytes_join(&out, ", ", "%zu %s%s", count, is_shown ? "more " : "",
+				   count == 1 ? words[i].one : words[i].many);
 	}
 	return arena_take(arena, &out);
 }

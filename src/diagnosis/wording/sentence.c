@@ -68,9 +68,8 @@ static void sentence_add_head(struct bytes *out, const struct statement *stateme
 	const char *state =
 		several && statement->states != NULL ? statement->states : statement->state;
 	if (statement->all > 0)
-		bytes_printf(out, "%s%" PRId64 " of %" PRId64, out->len == 0 ? "" : " ",
-			     statement->some, statement->all);
-	if (state != NULL && state[0] != '\0')
+		bytes_join(out, " ", "%" PRId64 " of %" PRId64, statement->some, statement->all);
+	if (!text_is_empty(state))
 		sentence_append(out, " ", state);
 	if (statement->each && several)
 		bytes_append_string(out, " each");
@@ -87,25 +86,20 @@ static void sentence_add_head(struct bytes *out, const struct statement *stateme
 				       " and ");
 }
 
-static bool sentence_has_text(const char *text)
-{
-	return text != NULL && text[0] != '\0';
-}
-
 /* Adds the optional parts, without a separator if nothing is before them. */
 static void sentence_add_parts(struct bytes *out, const struct statement *statement,
 			       const struct form *form)
 {
 	const char *why = statement->also.count > 0 && statement->whys != NULL ? statement->whys
 									       : statement->why;
-	if ((form->parts & PART_REASON) != 0 && sentence_has_text(statement->reason)) {
+	if ((form->parts & PART_REASON) != 0 && !text_is_empty(statement->reason)) {
 		bytes_append_string(out, " (");
 		bytes_append_string(out, statement->reason);
 		bytes_append_string(out, ")");
 	}
 	/* A second colon would be hard to read. */
 	const char *before_why = statement->verb == VERB_COLON ? "; " : ": ";
-	if ((form->parts & PART_WHY) != 0 && sentence_has_text(why))
+	if ((form->parts & PART_WHY) != 0 && !text_is_empty(why))
 		sentence_append(out, before_why, why);
 	if ((form->parts & PART_MISSED) != 0 && statement->missed.count > 0) {
 		bytes_append_string(out, out->len == 0 ? "" : "; ");
@@ -113,7 +107,7 @@ static void sentence_add_parts(struct bytes *out, const struct statement *statem
 		bytes_printf(out, " %s %sdown", verbs[VERB_IS][statement->missed.count > 1],
 			     statement->is_down ? "also " : "");
 	}
-	if ((form->parts & PART_THEN) != 0 && sentence_has_text(statement->then))
+	if ((form->parts & PART_THEN) != 0 && !text_is_empty(statement->then))
 		sentence_append(out, "; ", statement->then);
 }
 
@@ -131,7 +125,7 @@ static const struct form own = { PARTS_ALL & ~(unsigned)PART_REASON, NAMED_MOST 
 
 static void sentence_add_reason(struct bytes *out, const struct statement *statement)
 {
-	if (sentence_has_text(statement->reason))
+	if (!text_is_empty(statement->reason))
 		sentence_append(out, "; reason: ", statement->reason);
 }
 

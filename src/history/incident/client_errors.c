@@ -172,7 +172,6 @@ const char *client_errors_text(const struct client_errors *failed, struct arena 
 				     failed->fewer);
 	if (failed->count == 0)
 		return fewer;
-	return arena_printf(arena, "%" PRId64 " %s%s failed%s%s", failed->count, what,
-			    failed->count == 1 ? "" : "s", fewer == NULL ? "" : ", ",
-			    text_or(fewer, ""));
+	return arena_printf(arena, "%" PRId64 " %s%s failed%s", failed->count, what,
+			    text_plural(failed->count), arena_prefixed(arena, ", ", fewer));
 }

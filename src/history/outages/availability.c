@@ -311,6 +311,6 @@ char *availability_format_silence(char out[static AVAILABILITY_CAUSE_SIZE], cons
 				  const char *reason)
 {
 	snprintf(out, AVAILABILITY_CAUSE_SIZE, "%s did not respond%s%.160s", SOURCE_TITLE(source),
-		 reason == NULL || reason[0] == '\0' ? "" : ": ", text_or(reason, ""));
+		 text_is_empty(reason) ? "" : ": ", text_or(reason, ""));
 	return out;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
@@ -243,8 +244,8 @@ static void uptime_put_incidents(struct report_doc *doc, const struct uptime_rep
 		report_doc_more(doc, "%zu more in the text and HTML formats",
 				count - TICKET_INCIDENTS_MOST);
 	else if (count > 0 && !planned)
-		report_doc_more(doc, "For details: holter incident TIME%s%s",
-				report->path == NULL ? "" : " ", text_or(report->path, ""));
+		report_doc_more(doc, "For details: holter incident TIME%s",
+				arena_prefixed(doc->arena, " ", report->path));
 }
 
 static void uptime_put_interruptions(struct report_doc *doc,

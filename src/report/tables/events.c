@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/clock.h"
+#include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/wording/sentence.h"
 #include "report/tables/cell.h"
@@ -99,7 +100,7 @@ CELL(get_severity)
 CELL(get_subject)
 {
 	const struct event *event = event_at(wc, row);
-	return cell_text(event->subject[0] == '\0' ? "cluster" : event->subject);
+	return cell_text(text_if_empty(event->subject, "cluster"));
 }
 
 /* What a row and those below it say together. */

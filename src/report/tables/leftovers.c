@@ -8,6 +8,7 @@
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/short_names.h"
+#include "base/text.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
@@ -39,7 +40,7 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 CELL(get_subject)
 {
 	const struct problem *problem = problem_at(wc, row);
-	return cell_text(problem->subject[0] == '\0' ? "cluster" : problem->subject);
+	return cell_text(text_if_empty(problem->subject, "cluster"));
 }
 
 CELL_IS(get_code, cell_text(problem_at(wc, row)->code))

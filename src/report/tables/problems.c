@@ -5,6 +5,7 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
+#include "base/text.h"
 #include "diagnosis/wording/rated.h"
 #include "model/problem.h"
 #include "report/tables/cell.h"
@@ -41,7 +42,7 @@ static enum mark mark(const struct world_cluster *wc, size_t row)
 CELL(get_subject)
 {
 	const struct problem *problem = problem_at(wc, row);
-	return cell_text(problem->subject[0] == '\0' ? "cluster" : problem->subject);
+	return cell_text(text_if_empty(problem->subject, "cluster"));
 }
 
 CELL(get_severity)

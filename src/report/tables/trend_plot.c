@@ -121,8 +121,7 @@ static struct trend_plot_line trend_plot_axis(const struct trend *trend, bool as
 		const char *glyph = mark_glyph(marks[mark].mark, ascii);
 		bytes_append_string(&cells, mark != TREND_UNMARKED ? glyph : ascii ? "-" : "─");
 		if (!is_named[mark])
-			bytes_printf(&legend, "%s%s %s", legend.len > 0 ? " " : "", glyph,
-				     marks[mark].word);
+			bytes_join(&legend, " ", "%s %s", glyph, marks[mark].word);
 		is_named[mark] = true;
 	}
 	return (struct trend_plot_line){ "", arena_take(arena, &cells),

@@ -328,7 +328,7 @@ const char *verdict_state(const struct verdict *verdict, struct arena *arena)
 static const char *verdict_append(const char *line, const char *part, int columns,
 				  struct arena *arena)
 {
-	if (part == NULL || part[0] == '\0')
+	if (text_is_empty(part))
 		return line;
 	const char *longer = arena_printf(arena, "%s · %s", line, part);
 	return text_width(longer) <= columns ? longer : line;
