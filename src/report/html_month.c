@@ -129,9 +129,8 @@ static void html_month_put_numbers(FILE *out, const struct day_entity *entity)
 }
 
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
-		const char *kind, const char *name)
+		const struct day_entity *entity)
 {
-	const struct day_entity *entity = day_find(month, kind, name);
 	if (entity == NULL)
 		return;
 	struct day_bar bar = html_month_make_bar(month);
@@ -142,15 +141,9 @@ void html_month(FILE *out, const struct day *month, const struct html_links *lin
 		"role=\"img\" aria-label=\"the recorded period\"><path d=\"M0 8h%d\"></path>",
 		bar.count * PIECE, HEIGHT, bar.count * PIECE);
 	for (int i = 0; i < bar.count;)
-		i = html_month_put_piece(out, links, name, &bar, i);
+		i = html_month_put_piece(out, links, entity->name, &bar, i);
 	fputs("</svg>", out);
 	html_month_put_numbers(out, entity);
-}
-
-int64_t html_month_ppm(const struct day *month, const char *kind, const char *name)
-{
-	const struct day_entity *entity = day_find(month, kind, name);
-	return entity == NULL ? -1 : entity->available_ppm;
 }
 
 void html_month_legend(FILE *out, const struct day *month)

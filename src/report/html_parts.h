@@ -13,6 +13,7 @@
 #include "report/html_links.h"
 
 struct day;
+struct day_entity;
 struct day_trends;
 
 /* The top of the page: the problem in one sentence, its effect on users, the cluster's reaction and the next step, in
@@ -33,13 +34,10 @@ void html_cluster_tiles(FILE *out, const struct world *world, const size_t *orde
 			const char *const *hrefs, struct arena *arena);
 
 /* The recorded part of an entity's last 30 days: a bar (SVG), its availability and the longest
- * outage. A piece with an interruption links to its incident. Writes nothing if `month` or `kind`
- * is NULL, or the recording does not know the entity. */
+ * outage. A piece with an interruption links to its incident. Writes nothing if `entity`
+ * is NULL. */
 void html_month(FILE *out, const struct day *month, const struct html_links *links,
-		const char *kind, const char *name);
-
-/* The availability of an entity in millionths; -1: unknown. */
-int64_t html_month_ppm(const struct day *month, const char *kind, const char *name);
+		const struct day_entity *entity);
 
 /* The interruptions of an entity, newest first. */
 void html_month_list(FILE *out, const struct day *month, const struct html_links *links,

@@ -245,21 +245,20 @@ static void html_report_put_cluster(FILE *out, const struct world_cluster *wc, s
 {
 	const char *problems = arena_printf(arena, "problems-%zu", index);
 	const struct html_links *links = html_links_make(wc, index, served, arena);
-	const bool has_events = html_has_events(wc);
 	node_names_begin(wc, 1);
 	html_now(out, wc, links, now_ms, problems, arena);
-	fputs(has_events ? "<div class=\"board\"><div>\n" : "", out);
+	fputs("<div class=\"board\"><div>\n", out);
 	html_report_put_grid(out, wc, links, now_ms, arena);
 	html_trends(out, wc, links, now_ms, arena);
 	html_tiles(out, wc, links, HTML_NODE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_SERVICE, now_ms, arena);
 	html_tiles(out, wc, links, HTML_APPLICATION, now_ms, arena);
 	html_month_legend(out, wc->month);
-	if (has_events) {
+	if (html_has_events(wc)) {
 		fputs("</div><div>\n", out);
 		html_events(out, wc, links, now_ms, arena);
-		fputs("</div></div>\n", out);
 	}
+	fputs("</div></div>\n", out);
 	html_tiles(out, wc, links, HTML_RESOURCE, now_ms, arena);
 	html_report_put_problems(out, wc, links, problems, now_ms, arena);
 	html_report_put_facts(out, wc, links, arena);

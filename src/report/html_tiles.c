@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/day.h"
 #include "report/html.h"
 #include "report/html_links.h"
 #include "report/tables/tile.h"
@@ -50,6 +51,7 @@ struct html_tiles {
 	struct tile_set set;
 	const char **states; /* for each tile its mark and state as a key; NULL: nothing is wrong */
 	struct map alike; /* such a key → number of tiles */
+	struct map recorded; /* name → index of the month's entities */
 };
 
 static bool html_tiles_is_wrong(const struct tile *tile)
@@ -85,6 +87,24 @@ static void html_tiles_count_alike(struct html_tiles *tiles)
 	map_give(&tiles->alike, arena);
 }
 
+static void html_tiles_index_month(struct html_tiles *tiles)
+{
+	const struct day *month = tiles->wc->month;
+	for (size_t i = 0; month != NULL && i < month->entity_count; i++) {
+		if (same_text(month->entities[i].kind, kinds[tiles->kind].recorded))
+			map_add(&tiles->recorded, month->entities[i].name, i);
+	}
+	map_give(&tiles->recorded, tiles->arena);
+}
+
+/* NULL if the tile's entity was not recorded. */
+static const struct day_entity *html_tiles_find_month(const struct html_tiles *tiles,
+						      const struct tile *tile)
+{
+	const size_t at = map_get(&tiles->recorded, tile->name);
+	return at == MAP_NONE ? NULL : &tiles->wc->month->entities[at];
+}
+
 /* Returns how many tiles have the same state as this one if they share a tile; else 0. */
 static size_t html_tiles_alike(const struct html_tiles *tiles, size_t index)
 {
@@ -117,31 +137,28 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");
 	if (!text_is_empty(tile->text))
 		html_between(out, "<p>", tile->text, "</p>");
-	html_month(out, tiles->wc->month, tiles->links, kinds[tiles->kind].recorded, tile->name);
+	html_month(out, tiles->wc->month, tiles->links, html_tiles_find_month(tiles, tile));
 	fputs("</li>\n", out);
 }
 
 /* Writes the month of the least available of the entities that share a tile. */
 static void html_tiles_put_least(const struct html_tiles *tiles, size_t first)
 {
-	const struct day *month = tiles->wc->month;
-	const char *kind = kinds[tiles->kind].recorded;
-	const struct tile *least = NULL;
+	const struct day_entity *least = NULL;
 	int64_t least_ppm = INT64_MAX;
 	for (size_t i = first; i < tiles->set.count; i++) {
-		const struct tile *tile = &tiles->set.items[i];
-		const int64_t ppm = html_tiles_is_like(tiles, i, first)
-					    ? html_month_ppm(month, kind, tile->name)
+		const struct day_entity *entity =
+			html_tiles_find_month(tiles, &tiles->set.items[i]);
+		const int64_t ppm = entity != NULL && html_tiles_is_like(tiles, i, first)
+					    ? entity->available_ppm
 					    : -1;
 		if (ppm < 0 || ppm >= least_ppm)
 			continue;
-		least = tile;
+		least = entity;
 		least_ppm = ppm;
 	}
-	if (least == NULL)
-		return;
-	html_month(tiles->out, month, tiles->links, kind, least->name);
-	if (least_ppm < 1000000)
+	html_month(tiles->out, tiles->wc->month, tiles->links, least);
+	if (least != NULL && least_ppm < 1000000)
 		html_between(tiles->out, "<p>", least->name, " has the lowest availability</p>");
 }
 
@@ -282,6 +299,7 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 		return;
 	html_tiles_mark_stale(&tiles.set);
 	html_tiles_count_alike(&tiles);
+	html_tiles_index_month(&tiles);
 	if (kinds[kind].folds)
 		html_tiles_put_folded(&tiles);
 	else

@@ -136,7 +136,9 @@ void html_trends(FILE *out, const struct world_cluster *wc, const struct html_li
 				     TREND_BUCKETS))
 			continue;
 		if (count == 0)
-			fputs("<section><h2>Traffic in the last 30 minutes</h2>\n", out);
+			fputs("<section class=\"traffic\"><h2>Traffic in the last 30 "
+			      "minutes</h2>\n",
+			      out);
 		if (count == ROWS_FIRST) {
 			fputs("</ul>", out);
 			html_begin_fold(out, "earlier", "more traffic", false);

@@ -75,6 +75,10 @@ class Live(test_page.Visit):
             browser.call("Emulation.setDeviceMetricsOverride", width=width, height=800, deviceScaleFactor=1, mobile=width < 600)
             browser.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
             self.assertEqual(browser.value(f"{test_page.FAULTS}; faultsOf(window, {width}, false)"), [], width)
+            charts = browser.value("Array.from(document.querySelectorAll('.traffic li:nth-child(2) svg'))"
+                                   ".filter(svg => svg.checkVisibility() && svg.getBoundingClientRect().bottom < 500).map(svg => svg.ariaLabel)")
+            self.assertEqual(charts, ["requests", "errors"] if width < 600 else ["requests", "errors", "latency"], "on the first screen")
+        self.assertLess(browser.value("document.querySelector('.matrix td').getBoundingClientRect().bottom"), 500, "and so is the grid")
 
     def test_the_demo_takes_a_seed(self):
         self.serve("--seed=41", "--event-every=0", sources=["--demo"])

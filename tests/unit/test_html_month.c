@@ -51,7 +51,7 @@ static char *bar_since(int64_t from_ms, struct day_span *spans, size_t count, in
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
 	const struct zone *shown = clock_show_zone(&zone_utc);
-	html_month(out, &month, &links, "service", "web");
+	html_month(out, &month, &links, &entity);
 	clock_show_zone(shown);
 	fclose(out);
 	return text;
