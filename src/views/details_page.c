@@ -10,10 +10,10 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "model/liveness.h"
 #include "model/source_title.h"
 #include "report/problems/problem_card.h"
 #include "report/tables/cell.h"
+#include "report/tables/freshness.h"
 #include "report/tables/verdict.h"
 #include "report/tables/words.h"
 #include "views/path_row.h"
@@ -108,7 +108,7 @@ void details_section_of(struct details *d, const char *title, enum section_kind 
 	char words[64];
 	const struct snapshot_source *source = source_of(d, kind);
 	const char *note = "";
-	if (source != NULL && !liveness_is_live(&source->status, d->now_ms))
+	if (source != NULL && !freshness_is_live(&source->status, d->now_ms))
 		note = arena_printf(d->arena, "%s, %s", SOURCE_TITLE(source->name),
 				    source_words(source, d->now_ms, words, sizeof(words)));
 	else if (source != NULL && source->instance != NULL)

@@ -10,9 +10,9 @@
 #include "base/host.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/liveness.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
+#include "report/tables/freshness.h"
 #include "report/tables/verdict.h"
 #include "ui/keymap.h"
 #include "ui/page.h"
@@ -210,7 +210,7 @@ static const char *parts_live(const struct snapshot *snapshot, int64_t now_ms, s
 		const struct snapshot_source *source = &snapshot->sources[i];
 		if (source->status.state == FETCH_OFF)
 			continue;
-		if (!liveness_is_live(&source->status, now_ms))
+		if (!freshness_is_live(&source->status, now_ms))
 			return NULL;
 		words = "live";
 		if (source->host != NULL && source->instance == NULL &&

@@ -5,10 +5,10 @@
 
 #include "base/attr.h"
 #include "base/short_names.h"
-#include "model/liveness.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
 #include "report/tables/cell.h"
+#include "report/tables/freshness.h"
 #include "report/tables/list.h"
 #include "report/tables/table.h"
 
@@ -60,7 +60,7 @@ CELL(get_kind)
 CELL(get_age)
 {
 	const struct fetch_status *status = &source_at(wc, row)->status;
-	if (liveness_is_timely(status, now_ms))
+	if (freshness_is_timely(status, now_ms))
 		return cell_text(status->polled[0] != '\0' ? "polling" : "live");
 	return cell_number(FIELD_DURATION, fetch_age_ms(status, now_ms));
 }

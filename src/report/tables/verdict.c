@@ -22,10 +22,10 @@
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
 #include "model/day.h"
-#include "model/liveness.h"
 #include "model/problem.h"
 #include "model/source_title.h"
 #include "model/visibility.h"
+#include "report/tables/freshness.h"
 #include "report/tables/words.h"
 
 #define STALE_FACTOR 3
@@ -39,7 +39,7 @@
 static bool is_overdue(const struct fetch_status *status, int64_t age_ms)
 {
 	return status->state == FETCH_OK && status->interval_ms > 0 &&
-	       age_ms > STALE_FACTOR * status->interval_ms + LIVENESS_SLACK_MS;
+	       age_ms > STALE_FACTOR * status->interval_ms + FRESHNESS_SLACK_MS;
 }
 
 enum mark source_mark(const struct snapshot_source *source, int64_t now_ms)
@@ -98,7 +98,7 @@ static const char *state_words(const struct snapshot_source *source, int64_t now
 			snprintf(out, size, "age unknown");
 		else if (is_overdue(status, age_ms))
 			snprintf(out, size, "stale %s", age);
-		else if (liveness_is_timely(status, now_ms))
+		else if (freshness_is_timely(status, now_ms))
 			snprintf(out, size, status->polled[0] != '\0' ? "polling" : "live");
 		else
 			snprintf(out, size, "%s old", age);

@@ -8,10 +8,10 @@
 #include "model/snapshot.h"
 
 /* A poll takes its time, and so does a frame. */
-#define LIVENESS_SLACK_MS 2000
+#define FRESHNESS_SLACK_MS 2000
 
 /* Whether it responds as often as it is polled. A recorded one never does. */
-bool liveness_is_timely(const struct fetch_status *status, int64_t now_ms);
+bool freshness_is_timely(const struct fetch_status *status, int64_t now_ms);
 
 /* The same, and no helper that should report its changes has failed. */
-bool liveness_is_live(const struct fetch_status *status, int64_t now_ms);
+bool freshness_is_live(const struct fetch_status *status, int64_t now_ms);
