@@ -11,6 +11,7 @@
 #include "diagnosis/changes/runs.h"
 #include "model/day.h"
 #include "model/join/join.h"
+#include "report/tables/service_trend.h"
 #include "support/builder.h"
 #include "support/shown.h"
 #include "support/surface_dump.h"
@@ -176,11 +177,20 @@ static void errors_are_red_once_half_of_the_requests_fail(void **state)
 	}
 }
 
+/* What the page and the details take for the present. */
+static double find_current_rate(const struct shown *f)
+{
+	struct trend trend = trend_make(f->w.world.now_ms, TREND_SPAN_MS, 30);
+	service_trend_fill(&trend, &f->w.wc, "web", f->w.world.now_ms);
+	return trend_value(trend.current, TREND_REQUESTS);
+}
+
 static void a_down_row_has_no_values_from_before_its_outage(void **state)
 {
 	struct shown *f = *state;
 	struct builder *b = builder_new();
 	watch_balancer(f, 145, 36);
+	assert_true(find_current_rate(f) > 0);
 	builder_haproxy(b, "lb");
 	builder_row(b, HAP_SERVER, "web", "app1", "DOWN");
 	builder_row(b, HAP_BACKEND, "web", "BACKEND", "DOWN")->numbers[HAP_RATE] = 3;
@@ -195,6 +205,7 @@ static void a_down_row_has_no_values_from_before_its_outage(void **state)
 	assert_shown(f, "×   3/s");
 	assert_shown(f, "LATENCY");
 	assert_false(shown_has(f, LINE_ANY, "400ms"));
+	assert_true(find_current_rate(f) < 0);
 }
 
 static void a_past_moment_has_only_the_trends_that_were_recorded(void **state)

@@ -68,6 +68,11 @@ void service_trend_fill(struct trend *trend, const struct world_cluster *wc, con
 						 : day_find_trend(&wc->day->recent, service));
 	if (meter != NULL && now_ms - meter->log.read_ms <= TREND_GAP_MS)
 		trend->current = meter->log.trend.current;
+	/* The last seconds can be from before an outage, whose requests may never reach HAProxy. */
+	const struct service_level *level =
+		live_incidents_level(live_incident_list(wc->problems), service);
+	if (level != NULL && level->health == HEALTH_DOWN && trend->current.failed == 0)
+		trend->current = (struct trend_counts){ 0 };
 	service_trend_mark_outages(trend, wc, service, now_ms);
 }
 
