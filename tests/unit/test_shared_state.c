@@ -17,8 +17,9 @@ static struct shared_state shared;
 
 static struct shared_entry entry_of(enum shared_kind kind, const char *what, const char *settings)
 {
+	const int64_t from_ms = now_ms++;
 	return (struct shared_entry){ .kind = kind,
-				      .from_ms = now_ms++,
+				      .from_ms = from_ms,
 				      .until_ms = now_ms + HOUR_MS,
 				      .user = "ann",
 				      .reason = "",
