@@ -144,7 +144,10 @@ static unsigned frames_check_services(const struct frame *frame, const struct pr
 				    << FRAME_ordered;
 		}
 	}
-	const bool has_fold = strstr(frame->text, " … ") != NULL || frames_count_folded(frame) > 0;
+	/* A source bar that is cut off also has an ellipsis, before two blanks. */
+	const char *ellipsis = strstr(frame->text, " … ");
+	const bool has_fold = (ellipsis != NULL && !text_has_prefix(ellipsis, " …  ")) ||
+			      frames_count_folded(frame) > 0;
 	if (frame->has_grid && has_fold && frames_count_folded(frame) != rowless)
 		violated |= 1U << FRAME_folded;
 	return violated;
