@@ -133,6 +133,8 @@ class Watched(cli_case.Case):
         self.wait_for_writer(first, 1)
         self.serve(first)
         self.fail_for_a_while(first)
+        # An outage is rounded to whole seconds, and a report counts no part of it that is still ahead.
+        self.wait([first], lambda: self.outages()[-1]["ms"] % 1000 == 0)
         self.assertEqual(first.quit(), 0)
 
         def available():
