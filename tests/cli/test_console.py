@@ -508,10 +508,11 @@ class SlowLink(unittest.TestCase):
         terminal.wait_for(b"vip")
         terminal.seen = b""
         wait_until(lambda: re.fullmatch(rb"[0-9:]+", words(next_frame())), "a tick of the clock", pause=0)
-        for _ in range(3):
-            frame = next_frame()
-            self.assertRegex(words(frame), rb"^[0-9:]+$")
-            self.assertLess(len(frame), 60)
+        # The grid's last half hour moves on by a column, at most twice a minute.
+        frames = [next_frame() for _ in range(5)]
+        ticks = [frame for frame in frames if re.fullmatch(rb"[0-9:]+", words(frame))]
+        self.assertGreaterEqual(len(ticks), 4, frames)
+        self.assertLess(max(map(len, ticks)), 60)
 
     def test_what_changes_all_the_time_is_sent_twice_a_second(self):
         # It goes when the console has gone, which runs the tool in it.
