@@ -513,6 +513,8 @@ class SlowLink(unittest.TestCase):
         ticks = [frame for frame in frames if re.fullmatch(rb"[0-9:]+", words(frame))]
         self.assertGreaterEqual(len(ticks), 4, frames)
         self.assertLess(max(map(len, ticks)), 60)
+        for frame in frames:
+            self.assertRegex(words(frame).decode(), r"^[0-9:]+(├─)?$")
 
     def test_what_changes_all_the_time_is_sent_twice_a_second(self):
         # It goes when the console has gone, which runs the tool in it.
