@@ -122,6 +122,16 @@ static int frames_find_unaffected(const struct frame *frame, const struct proble
 	return first;
 }
 
+/* A source bar that is cut off also has an ellipsis, but before two blanks. */
+static bool frames_has_fold_line(const struct frame *frame)
+{
+	for (const char *at = frame->text; (at = strstr(at, " … ")) != NULL; at++) {
+		if (!text_has_prefix(at, " …  "))
+			return true;
+	}
+	return false;
+}
+
 /* The services that the headlines count are taken from the incidents, and not from their states. */
 static unsigned frames_check_services(const struct frame *frame, const struct problems *problems)
 {
@@ -144,10 +154,7 @@ static unsigned frames_check_services(const struct frame *frame, const struct pr
 				    << FRAME_ordered;
 		}
 	}
-	/* A source bar that is cut off also has an ellipsis, before two blanks. */
-	const char *ellipsis = strstr(frame->text, " … ");
-	const bool has_fold = (ellipsis != NULL && !text_has_prefix(ellipsis, " …  ")) ||
-			      frames_count_folded(frame) > 0;
+	const bool has_fold = frames_has_fold_line(frame) || frames_count_folded(frame) > 0;
 	if (frame->has_grid && has_fold && frames_count_folded(frame) != rowless)
 		violated |= 1U << FRAME_folded;
 	return violated;
