@@ -10,21 +10,19 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/clock.h"
+#include "base/contents.h"
 #include "base/hash.h"
 #include "base/num.h"
 
 static int64_t clock_stamp_read_boot(void)
 {
 	char id[64];
-	const int fd = open("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return 0;
-	const ssize_t len = read(fd, id, sizeof(id));
-	close(fd);
-	return len > 0 ? (int64_t)(hash_bytes(id, (size_t)len) & INT32_MAX) : 0;
+	const size_t len =
+		contents_read_start(AT_FDCWD, "/proc/sys/kernel/random/boot_id", id, sizeof(id));
+
+	return len > 0 ? (int64_t)(hash_bytes(id, len) & INT32_MAX) : 0;
 }
 
 struct clock_stamp clock_stamp_now(void)

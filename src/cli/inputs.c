@@ -17,6 +17,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/contents.h"
 #include "base/files/decode.h"
 #include "base/files/private_folder.h"
 #include "base/files/whole_file.h"
@@ -38,18 +39,12 @@
 
 static bool inputs_read_stream(int fd, const char *name, struct bytes *data, struct error *err)
 {
-	char piece[64 << 10];
-	for (ssize_t len; (len = read(fd, piece, sizeof(piece))) != 0;) {
-		if (len == -1 && errno == EINTR)
-			continue;
-		if (len == -1)
-			return error_set(err, "cannot read %s: %s", name, strerror(errno));
-		if (data->len + (size_t)len > SAVED_DOCUMENT_MAX)
-			return error_set(err, "%s is larger than the limit of %zu MiB for a pipe",
-					 name, SAVED_DOCUMENT_MAX >> 20);
-		bytes_append(data, piece, (size_t)len);
-	}
-	return true;
+	if (contents_read(fd, SAVED_DOCUMENT_MAX, data))
+		return true;
+	if (errno != EFBIG)
+		return error_set(err, "cannot read %s: %s", name, strerror(errno));
+	return error_set(err, "%s is larger than the limit of %zu MiB for a pipe", name,
+			 SAVED_DOCUMENT_MAX >> 20);
 }
 
 bool inputs_read_text(const struct input *input, struct bytes *text, struct error *err)

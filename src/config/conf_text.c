@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/contents.h"
 #include "base/files/decode.h"
 #include "base/text.h"
 
@@ -189,6 +190,12 @@ static int conf_text_find_valueless(char *text)
 	return 0;
 }
 
+static bool conf_text_refuse_size(const char *path, struct error *err)
+{
+	return error_set(err, "%s: configuration file is larger than %zu KiB", path,
+			 MAX_BYTES / 1024);
+}
+
 bool conf_text_read(const char *path, struct bytes *out, bool *missing, struct error *err)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -197,17 +204,12 @@ bool conf_text_read(const char *path, struct bytes *out, bool *missing, struct e
 	if (fd == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
 
-	char buffer[4096];
-	ssize_t n;
-	while ((n = read(fd, buffer, sizeof(buffer))) != 0 && out->len <= MAX_BYTES) {
-		if (n > 0)
-			bytes_append(out, buffer, (size_t)n);
-		else if (errno != EINTR)
-			break;
-	}
-	int saved_errno = errno;
+	const bool is_read = contents_read(fd, MAX_BYTES, out);
+	const int saved_errno = errno;
 	close(fd);
-	if (n == -1)
+	if (!is_read && saved_errno == EFBIG)
+		return conf_text_refuse_size(path, err);
+	if (!is_read)
 		return error_set(err, "cannot read %s: %s", path, strerror(saved_errno));
 	struct bytes raw = *out;
 	*out = (struct bytes){ 0 };
@@ -217,8 +219,7 @@ bool conf_text_read(const char *path, struct bytes *out, bool *missing, struct e
 	if (!decoded)
 		return error_prefix(err, "%s", path);
 	if (out->len > MAX_BYTES)
-		return error_set(err, "%s: configuration file is larger than %zu KiB", path,
-				 MAX_BYTES / 1024);
+		return conf_text_refuse_size(path, err);
 	if (strlen(out->data) != out->len)
 		return error_set(err, "%s: not a text file", path);
 	if (!conf_text_check_quotes(path, out->data, err))

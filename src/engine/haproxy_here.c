@@ -7,6 +7,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +18,8 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/contents.h"
+#include "base/files/descriptors.h"
 #include "base/files/process_names.h"
 #include "base/files/same_file.h"
 #include "base/same.h"
@@ -233,9 +236,7 @@ static void haproxy_here_add_page(struct instance *in, const struct vec *files)
 /* Returns the target of a symbolic link, or NULL. */
 static const char *haproxy_here_readlink(struct arena *arena, const char *dir, const char *name)
 {
-	char target[PATH_MAX];
-	ssize_t len = readlink(arena_printf(arena, "%s/%s", dir, name), target, sizeof(target) - 1);
-	return len <= 0 ? NULL : arena_strndup(arena, target, (size_t)len);
+	return contents_read_link(arena_printf(arena, "%s/%s", dir, name), arena);
 }
 
 /* NULL unless the socket is a file. `spec` may be NULL. */
@@ -383,8 +384,8 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 	/* Any process can name a device or a pipe, which must not be opened. */
 	if (stat(path, &info) == 0 && !S_ISREG(info.st_mode) && !S_ISDIR(info.st_mode))
 		return;
-	FILE *file = fopen(path, "re");
-	if (file == NULL) {
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	if (fd == -1) {
 		bool denied = errno == EACCES;
 		const char *why =
 			arena_printf(in->arena, "cannot read %s: %s", path, strerror(errno));
@@ -400,14 +401,11 @@ static void haproxy_here_read_file(struct instance *in, const char *path)
 	}
 	VEC_PUSH(&in->files, const char *, path);
 	struct bytes text = { 0 };
-	char piece[4096];
-	for (size_t len;
-	     text.len < CONFIGURATION_MAX && (len = fread(piece, 1, sizeof(piece), file)) > 0;)
-		bytes_append(&text, piece, len);
+	contents_read(fd, CONFIGURATION_MAX, &text);
 	VEC_ADD(&in->texts, struct haproxy_file, path,
 		arena_copy(in->arena, text.data, text.len, 1), text.len);
 	bytes_done(&text);
-	fclose(file);
+	close(fd);
 }
 
 static int haproxy_here_is_configuration(const struct dirent *entry)
@@ -539,17 +537,8 @@ static bool haproxy_here_has_other_namespace(struct arena *arena, const char *pr
 /* Reads a file of /proc, whose size is not known beforehand. The text is empty if the file is unreadable. */
 static struct bytes haproxy_here_read_proc(const struct instance *in, const char *name)
 {
-	struct bytes text = { 0 };
-	char piece[4096];
-	size_t len;
-	FILE *file = fopen(arena_printf(in->arena, "%s/%s", in->process, name), "re");
-	bytes_append_string(&text, "");
-	if (file == NULL)
-		return text;
-	while (text.len < ENVIRONMENT_MAX && (len = fread(piece, 1, sizeof(piece), file)) > 0)
-		bytes_append(&text, piece, len);
-	fclose(file);
-	return text;
+	return contents_read_file(arena_printf(in->arena, "%s/%s", in->process, name),
+				  ENVIRONMENT_MAX);
 }
 
 /* Reads the configuration files of the command line: one after each "-f", and all after "--". The results may refer to
@@ -592,15 +581,13 @@ static const char *haproxy_here_final_name(struct arena *arena, const char *path
 /* Whether the process has this socket open; false if it belongs to another user, since /proc does not show that. */
 static bool haproxy_here_has_socket(const struct instance *in, const char *inode)
 {
-	const char *wanted = arena_printf(in->arena, "socket:[%s]", inode);
-	const char *directory = arena_printf(in->arena, "%s/fd", in->process);
+	struct descriptors walk;
 	bool has = false;
-	DIR *dir = opendir(directory);
-	if (dir == NULL)
-		return false;
-	for (struct dirent *e; !has && (e = readdir(dir)) != NULL;)
-		has = same_text(haproxy_here_readlink(in->arena, directory, e->d_name), wanted);
-	closedir(dir);
+
+	descriptors_open(&walk, in->process);
+	while (!has && descriptors_next(&walk))
+		has = same_text(walk.inode, inode);
+	descriptors_close(&walk);
 	return has;
 }
 

@@ -5,15 +5,14 @@
 
 #include "engine/node_hosts.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/contents.h"
 #include "base/host.h"
 #include "base/io/host_access.h"
 #include "base/io/io.h"
@@ -184,25 +183,16 @@ static bool node_hosts_is_asked(struct node_host *host, int64_t since_ms)
 	return host->job == NULL;
 }
 
-static void node_hosts_read_sockets(const char *path, struct bytes *out)
-{
-	char piece[16384];
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return;
-	/* The limit keeps this short on a busy load balancer, where the proof may then be missed. */
-	for (ssize_t len; out->len < ANSWER_MAX && (len = read(fd, piece, sizeof(piece))) > 0;)
-		bytes_append(out, piece, (size_t)len);
-	close(fd);
-}
-
 /* Whether the host and the reference are in this machine's network, so that an address means the same to all three. */
 static bool node_hosts_are_direct(const struct node_host *host, const struct node_host *reference)
 {
-	struct bytes sockets = { 0 };
-	node_hosts_read_sockets("/proc/net/tcp6", &sockets);
-	node_hosts_read_sockets("/proc/net/tcp", &sockets);
-	const char *text = text_or(sockets.data, "");
+	/* The limit keeps this short on a busy load balancer, where the proof may then be missed. */
+	struct bytes sockets = contents_read_file("/proc/net/tcp6", ANSWER_MAX);
+	struct bytes ipv4 = contents_read_file("/proc/net/tcp", ANSWER_MAX - sockets.len);
+	bytes_append(&sockets, ipv4.data, ipv4.len);
+	bytes_done(&ipv4);
+
+	const char *text = sockets.data;
 	bool direct = identity_is_connected(host->identity, text) &&
 		      ((reference->name == NULL && !reference->by_command) ||
 		       identity_is_connected(reference->identity, text));

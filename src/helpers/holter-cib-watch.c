@@ -36,6 +36,7 @@
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/contents.h"
 #include "base/files/whole_file.h"
 #include "base/program.h"
 #include "base/xml/node.h"
@@ -214,13 +215,7 @@ static int holter_cib_query_daemons(void)
 
 static bool holter_cib_read_answer(int from, struct bytes *out)
 {
-	char piece[4096];
-	ssize_t len;
-	while ((len = read(from, piece, sizeof(piece))) > 0 || (len == -1 && errno == EINTR)) {
-		if (len > 0)
-			bytes_append(out, piece, (size_t)len);
-	}
-	return len == 0 && out->len > 0;
+	return contents_read(from, SIZE_MAX, out) && out->len > 0;
 }
 
 /* Prints the CIB and the status, and ends the process. If a part of the status is uncertain, prints the reason on standard

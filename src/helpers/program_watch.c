@@ -7,12 +7,12 @@
 
 #include <errno.h>
 #include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/contents.h"
 #include "base/map.h"
 #include "helpers/owner.h"
 #include "helpers/proc/output_read.h"
@@ -32,17 +32,15 @@ struct watched_program {
 /* By the executable, since servers rename their processes. */
 static const struct profile *program_watch_identify(pid_t pid, struct arena *arena)
 {
-	char link[32];
-	char path[PATH_MAX];
-	snprintf(link, sizeof(link), "/proc/%d/exe", (int)pid);
-	const ssize_t len = readlink(link, path, sizeof(path) - 1);
+	const char *path = contents_read_link(arena_printf(arena, "/proc/%d/exe", (int)pid), arena);
+
+	if (path != NULL)
+		return profile_of_program(basename(path));
 	/* Without CAP_SYS_PTRACE, as in a container, even root sees only the name. */
-	if (len < 0 && errno == EACCES)
-		return profile_of_program(
-			output_read_text(arena, arena_printf(arena, "/proc/%d/comm", (int)pid)));
-	path[len < 0 ? 0 : len] = '\0';
-	const char *slash = strrchr(path, '/');
-	return slash == NULL ? NULL : profile_of_program(slash + 1);
+	if (errno != EACCES)
+		return NULL;
+	return profile_of_program(
+		output_read_text(arena, arena_printf(arena, "/proc/%d/comm", (int)pid)));
 }
 
 static bool program_watch_is_known(const char *program, struct map *others)

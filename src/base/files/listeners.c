@@ -11,15 +11,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "base/files/descriptors.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/vec.h"
 
 /* A listening socket in /proc/net/tcp: "0100007F:1F90". */
 struct listener {
 	char address[48];
-	uint64_t inode;
+	char inode[24];
 };
 
 /* The kernel lists these sockets before all connections, of which there may be many. */
@@ -38,8 +39,8 @@ static void listeners_read(const char *proc, const char *table, struct vec *list
 		struct listener one;
 		char state[3];
 		/* The fields: number, address, the other side, state, five others, and the inode. */
-		if (sscanf(line, "%*s %47s %*s %2s %*s %*s %*s %*s %*s %" SCNu64, one.address,
-			   state, &one.inode) != 3 ||
+		if (sscanf(line, "%*s %47s %*s %2s %*s %*s %*s %*s %*s %23s", one.address, state,
+			   one.inode) != 3 ||
 		    strcmp(state, LISTENS) != 0)
 			break;
 		VEC_PUSH(listeners, struct listener, one);
@@ -64,25 +65,18 @@ static bool listeners_have_shared(const struct vec *listeners)
 static void listeners_list_own(const char *proc, int64_t pid, const struct vec *listeners,
 			       struct vec *found)
 {
-	char path[PATH_MAX];
-	char target[64];
-	uint64_t inode;
-	snprintf(path, sizeof(path), "%s/%" PRId64 "/fd", proc, pid);
-	DIR *dir = opendir(path);
-	for (struct dirent *e; dir != NULL && (e = readdir(dir)) != NULL;) {
-		ssize_t len = readlinkat(dirfd(dir), e->d_name, target, sizeof(target) - 1);
-		if (len <= 0)
-			continue;
-		target[len] = '\0';
-		if (sscanf(target, "socket:[%" SCNu64 "]", &inode) != 1)
-			continue;
+	char process[PATH_MAX];
+	struct descriptors walk;
+
+	snprintf(process, sizeof(process), "%s/%" PRId64, proc, pid);
+	descriptors_open(&walk, process);
+	while (descriptors_next(&walk)) {
 		VEC_FOREACH (const struct listener, one, listeners) {
-			if (one->inode == inode)
+			if (same_text(one->inode, walk.inode))
 				VEC_PUSH(found, struct listener, *one);
 		}
 	}
-	if (dir != NULL)
-		closedir(dir);
+	descriptors_close(&walk);
 }
 
 struct identity {
@@ -107,7 +101,7 @@ static const struct listener *listeners_find_shared(const struct vec *own, const
 {
 	VEC_FOREACH (const struct listener, a, own) {
 		VEC_FOREACH (const struct listener, b, other) {
-			if (strcmp(a->address, b->address) == 0 && a->inode != b->inode)
+			if (strcmp(a->address, b->address) == 0 && strcmp(a->inode, b->inode) != 0)
 				return a;
 		}
 	}

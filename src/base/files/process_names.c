@@ -7,12 +7,11 @@
 
 #include <ctype.h>
 #include <dirent.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
-#include <unistd.h>
 
 #include "base/arena.h"
+#include "base/contents.h"
 #include "base/text.h"
 
 static bool process_names_match(int proc, const char *pid, const char *names)
@@ -20,12 +19,8 @@ static bool process_names_match(int proc, const char *pid, const char *names)
 	char path[NAME_MAX + sizeof("/comm")];
 	char name[32];
 	snprintf(path, sizeof(path), "%s/comm", pid);
-	const int fd = openat(proc, path, O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return false;
-	const ssize_t len = read(fd, name, sizeof(name));
-	close(fd);
-	if (len <= 0)
+	const size_t len = contents_read_start(proc, path, name, sizeof(name));
+	if (len == 0)
 		return false;
 	name[len - 1] = '\0'; /* the newline */
 	return text_is_choice(names, name);

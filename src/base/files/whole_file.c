@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/contents.h"
 #include "base/files/same_file.h"
 #include "base/hash.h"
 #include "base/mem.h"
@@ -232,26 +233,6 @@ bool whole_file_end(struct whole_file *file, mode_t mode, enum whole_file_end ho
 	return ok || drop;
 }
 
-/* False with errno. */
-static bool whole_file_read_fd(int fd, size_t max, struct bytes *out)
-{
-	char piece[65536];
-	size_t total = 0;
-	for (;;) {
-		ssize_t n = read(fd, piece, sizeof(piece));
-		if (n == -1 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return n == 0;
-		total += (size_t)n;
-		if (total > max) {
-			errno = EFBIG;
-			return false;
-		}
-		bytes_append(out, piece, (size_t)n);
-	}
-}
-
 bool whole_file_read_at(int dir, const char *name, size_t max, struct bytes *out)
 {
 	/* O_NONBLOCK: otherwise, opening a named pipe without a writer would block forever. */
@@ -261,7 +242,7 @@ bool whole_file_read_at(int dir, const char *name, size_t max, struct bytes *out
 		return false;
 	bool regular = fstat(fd, &st) == 0 && S_ISREG(st.st_mode);
 	bool fits = regular && (uint64_t)st.st_size <= max;
-	bool ok = fits && whole_file_read_fd(fd, max, out);
+	bool ok = fits && contents_read(fd, max, out);
 	int number = !regular ? EINVAL : !fits ? EFBIG : errno;
 	close(fd);
 	errno = number;

@@ -11,6 +11,8 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/contents.h"
+#include "base/same.h"
 #include "config/settings.h"
 #include "engine/stored/owners.h"
 #include "engine/stored/state.h"
@@ -118,14 +120,13 @@ const char *recordings_find_or_default(const struct settings *settings, const st
 
 const char *recordings_link(const char *path, const char *name, struct arena *arena)
 {
-	char target[NAME_MAX + 1] = "";
+
 	const char *slash = strrchr(path, '/');
 	const char *link =
 		recordings_below(arena_strndup(arena, path, (size_t)(slash - path)), name, arena);
 	if (symlink(slash + 1, link) == 0)
 		return link;
-	const bool is_ours =
-		readlink(link, target, sizeof(target) - 1) > 0 && strcmp(target, slash + 1) == 0;
+	const bool is_ours = same_text(contents_read_link(link, arena), slash + 1);
 	return is_ours ? link : NULL;
 }
 

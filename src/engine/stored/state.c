@@ -21,6 +21,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/contents.h"
 #include "base/files/decode.h"
 #include "base/files/owned.h"
 #include "base/files/same_file.h"
@@ -98,20 +99,6 @@ const char *state_path(const char *name, const char *cluster, struct arena *aren
 	return arena_take(arena, &path);
 }
 
-static bool state_read_all(int fd, struct bytes *out)
-{
-	char buffer[16384];
-	ssize_t n;
-	while ((n = read(fd, buffer, sizeof(buffer))) != 0 && out->len <= STATE_MAX_BYTES) {
-		if (n > 0)
-			bytes_append(out, buffer, (size_t)n);
-		else if (errno != EINTR)
-			return false;
-	}
-	errno = EFBIG;
-	return n == 0;
-}
-
 uint64_t state_stamp(const char *name, const char *cluster)
 {
 	struct stat st;
@@ -132,7 +119,7 @@ bool state_read_text(const char *path, struct bytes *out, struct error *err)
 		return true;
 	if (fd == -1)
 		return error_set(err, "cannot open %s: %s", path, strerror(errno));
-	bool ok = state_read_all(fd, out);
+	bool ok = contents_read(fd, STATE_MAX_BYTES, out);
 	if (!ok)
 		error_set(err, "cannot read %s: %s", path, strerror(errno));
 	close(fd);

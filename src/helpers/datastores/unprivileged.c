@@ -18,6 +18,7 @@
 
 #include "base/bytes.h"
 #include "base/confine.h"
+#include "base/contents.h"
 #include "base/num.h"
 #include "helpers/proc/child.h"
 
@@ -88,12 +89,8 @@ bool unprivileged_parse(unprivileged_parser parse, const void *input, int fd, st
 		return false;
 	if (child == 0)
 		_exit(unprivileged_respond(parse, input, fd, output) ? EXIT_SUCCESS : EXIT_FAILURE);
-	char piece[16384];
-	ssize_t len;
-	while ((len = TEMP_FAILURE_RETRY(read(output, piece, sizeof(piece)))) > 0 &&
-	       out->len < OUTPUT_MAX)
-		bytes_append(out, piece, (size_t)len);
+	const bool is_whole = contents_read(output, OUTPUT_MAX, out);
 	close(output);
 	int status;
-	return waitpid(child, &status, 0) == child && status == 0 && len == 0;
+	return waitpid(child, &status, 0) == child && status == 0 && is_whole;
 }

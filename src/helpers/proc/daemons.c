@@ -85,12 +85,10 @@ bool daemons_differs(pid_t pid, const char *name, struct arena *arena)
 
 bool daemons_runs_our_haproxy(pid_t pid, struct arena *arena)
 {
-	char path[PATH_MAX];
 	struct stat ours;
 	struct stat theirs;
 	const char *exe = arena_printf(arena, "/proc/%d/exe", (int)pid);
-	ssize_t len = readlink(exe, path, sizeof(path) - 1);
-	path[MAX(len, 0)] = '\0';
+	const char *path = process_read_link(pid, "exe", arena);
 	return text_has_prefix(text_or(strrchr(path, '/'), ""), "/haproxy") &&
 	       stat(exe, &theirs) == 0 && stat(path, &ours) == 0 && ours.st_ino == theirs.st_ino &&
 	       ours.st_uid == 0 && (theirs.st_mode & S_ISUID) == 0;

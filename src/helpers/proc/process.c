@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/contents.h"
 #include "base/files/descriptors.h"
 #include "base/num.h"
 #include "base/text.h"
@@ -68,9 +69,7 @@ char *process_read_text(int64_t pid, const char *name, struct arena *arena)
 
 const char *process_read_link(int64_t pid, const char *name, struct arena *arena)
 {
-	char target[PATH_MAX];
-	const ssize_t len = readlink(process_path(pid, name, arena), target, sizeof(target));
-	return len <= 0 ? "" : arena_strndup(arena, target, (size_t)len);
+	return text_or(contents_read_link(process_path(pid, name, arena), arena), "");
 }
 
 /* "PID (NAME) STATE PARENT ...", where the name can have blanks and parentheses. */

@@ -12,11 +12,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
+#include "base/contents.h"
 #include "base/files/unpack.h"
 #include "base/files/whole_file.h"
 #include "base/mem.h"
@@ -218,12 +218,10 @@ static void directory_walk(struct directory_state *state, struct saved_list *lis
 
 static bool directory_begins_as_text(const char *path)
 {
-	char head[DETECT_TEXT_HEAD];
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
-	ssize_t len = fd == -1 ? -1 : read(fd, head, sizeof(head));
-	if (fd != -1)
-		close(fd);
-	return len > 0 && detect_is_text(head, (size_t)len);
+	char head[DETECT_TEXT_HEAD + 1];
+	const size_t len = contents_read_start(AT_FDCWD, path, head, sizeof(head));
+
+	return len > 0 && detect_is_text(head, len);
 }
 
 /* Adds the useful files among those with unknown names. */

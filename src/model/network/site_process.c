@@ -16,6 +16,7 @@
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/contents.h"
 #include "base/files/descriptors.h"
 #include "base/num.h"
 #include "base/same.h"
@@ -44,15 +45,9 @@ struct site_process {
 
 static char *site_read(const char *directory, const char *name, struct arena *arena)
 {
-	struct bytes text = { 0 };
-	char piece[4096];
-	const int fd = open(arena_printf(arena, "%s/%s", directory, name), O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return arena_strdup(arena, "");
-	bytes_append_string(&text, "");
-	for (ssize_t len; (len = read(fd, piece, sizeof(piece))) > 0;)
-		bytes_append(&text, piece, (size_t)len);
-	close(fd);
+	struct bytes text =
+		contents_read_file(arena_printf(arena, "%s/%s", directory, name), SIZE_MAX);
+
 	return arena_take(arena, &text);
 }
 
