@@ -6,6 +6,7 @@
 #include "base/files/listeners.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@
 
 #include "base/files/descriptors.h"
 #include "base/num.h"
+#include "base/process_stat.h"
 #include "base/same.h"
 #include "base/vec.h"
 
@@ -79,23 +81,6 @@ static void listeners_list_own(const char *proc, int64_t pid, const struct vec *
 	descriptors_close(&walk);
 }
 
-struct identity {
-	char name[32];
-	int64_t parent;
-};
-
-static bool listeners_identify(const char *proc, int64_t pid, struct identity *identity)
-{
-	char path[PATH_MAX];
-	snprintf(path, sizeof(path), "%s/%" PRId64 "/stat", proc, pid);
-	FILE *in = fopen(path, "re");
-	bool known = in != NULL && fscanf(in, "%*d (%31[^)]) %*c %" SCNd64, identity->name,
-					  &identity->parent) == 2;
-	if (in != NULL)
-		fclose(in);
-	return known;
-}
-
 /* Finds an address of both whose sockets are different: a process that inherits a socket takes no clients away. */
 static const struct listener *listeners_find_shared(const struct vec *own, const struct vec *other)
 {
@@ -109,23 +94,24 @@ static const struct listener *listeners_find_shared(const struct vec *own, const
 }
 
 /* Whether two processes belong together: one has started the other, or another process of that program has started both. */
-static bool listeners_are_kin(const char *proc, const struct identity *a, int64_t a_pid,
-			      const struct identity *b, int64_t b_pid)
+static bool listeners_are_kin(const char *proc, const struct process_stat *a, int64_t a_pid,
+			      const struct process_stat *b, int64_t b_pid)
 {
-	struct identity parent;
+	struct process_stat parent;
 	return a->parent == b_pid || b->parent == a_pid ||
-	       (a->parent == b->parent && listeners_identify(proc, a->parent, &parent) &&
+	       (a->parent == b->parent &&
+		process_stat_read_at(AT_FDCWD, proc, a->parent, &parent) &&
 		strcmp(parent.name, a->name) == 0);
 }
 
 static bool listeners_is_rival(const char *proc, int64_t pid, int64_t other,
 			       const struct vec *listeners, struct listeners_rival *rival)
 {
-	struct identity mine;
-	struct identity its;
-	if (other == pid || !listeners_identify(proc, pid, &mine) ||
-	    !listeners_identify(proc, other, &its) || strcmp(mine.name, its.name) != 0 ||
-	    listeners_are_kin(proc, &mine, pid, &its, other))
+	struct process_stat mine;
+	struct process_stat its;
+	if (other == pid || !process_stat_read_at(AT_FDCWD, proc, pid, &mine) ||
+	    !process_stat_read_at(AT_FDCWD, proc, other, &its) ||
+	    strcmp(mine.name, its.name) != 0 || listeners_are_kin(proc, &mine, pid, &its, other))
 		return false;
 	struct vec own = { 0 };
 	struct vec found = { 0 };

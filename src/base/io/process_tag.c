@@ -7,10 +7,8 @@
 #include "base/io/process_tag.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
@@ -19,6 +17,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/process_stat.h"
 
 static unsigned long long process_tag_host(void)
 {
@@ -36,16 +35,9 @@ const char *process_tag_make(struct arena *arena)
 /* `state` is a letter of proc_pid_stat(5). */
 static bool process_tag_has_state(long long pid, char state)
 {
-	char text[512];
-	snprintf(text, sizeof(text), "/proc/%lld/stat", pid);
-	const int fd = open(text, O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return false;
-	const ssize_t len = read(fd, text, sizeof(text) - 1);
-	close(fd);
-	text[len < 0 ? 0 : len] = '\0';
-	const char *name_end = strrchr(text, ')');
-	return name_end != NULL && name_end[1] == ' ' && name_end[2] == state;
+	struct process_stat stat;
+
+	return process_stat_read(pid, &stat) && stat.state == state;
 }
 
 bool process_tag_is_suspended(pid_t pid)

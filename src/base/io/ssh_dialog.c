@@ -19,9 +19,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
-#include "base/bytes.h"
 #include "base/clock.h"
-#include "base/files/whole_file.h"
 #include "base/host.h"
 #include "base/io/host_access.h"
 #include "base/io/password.h"
@@ -30,6 +28,7 @@
 #include "base/io/tty_prompt.h"
 #include "base/io/wait.h"
 #include "base/mem.h"
+#include "base/process_stat.h"
 #include "base/program.h"
 #include "base/same.h"
 #include "base/ssh_error.h"
@@ -44,7 +43,6 @@
 
 #define QUESTION_SIZE 4096
 #define REALM_SIZE    1024
-#define STAT_MAX      4096
 
 /* The askpass program sends its question as soon as it has connected. */
 #define QUESTION_MS 2000
@@ -320,28 +318,23 @@ static bool ssh_dialog_send_other(struct io *io, int fd, const char *question)
 }
 
 /* 0 if it is unknown. */
-static pid_t ssh_dialog_find_parent(pid_t pid, struct arena *arena)
+static pid_t ssh_dialog_find_parent(pid_t pid)
 {
-	struct bytes stat = { 0 };
-	struct error err;
-	whole_file_read(arena_printf(arena, "/proc/%d/stat", pid), STAT_MAX, &stat, &err);
-	/* "PID (NAME) STATE PARENT ..." */
-	const char *name_end = strrchr(text_or(arena_take(arena, &stat), ""), ')');
-	if (name_end == NULL || strlen(name_end) <= strlen(") S"))
-		return 0;
-	return (pid_t)strtol(name_end + strlen(") S"), NULL, 10);
+	struct process_stat stat;
+
+	process_stat_read(pid, &stat);
+	return (pid_t)stat.parent;
 }
 
 /* By the kernel's account, whether the process at the other end is a child of the ssh that logs in. */
-static bool ssh_dialog_is_from(const struct ssh_dialog *dialog, int fd, pid_t master,
-			       struct arena *arena)
+static bool ssh_dialog_is_from(const struct ssh_dialog *dialog, int fd, pid_t master)
 {
 	struct ucred peer = { 0 };
 	socklen_t size = sizeof(peer);
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == -1)
 		return false;
-	const pid_t ssh = ssh_dialog_find_parent(peer.pid, arena);
-	const pid_t command = dialog->settings->detaches ? ssh_dialog_find_parent(ssh, arena) : ssh;
+	const pid_t ssh = ssh_dialog_find_parent(peer.pid);
+	const pid_t command = dialog->settings->detaches ? ssh_dialog_find_parent(ssh) : ssh;
 	return command != 0 && command == master;
 }
 
@@ -365,7 +358,7 @@ static bool ssh_dialog_take_question(struct ssh_dialog *dialog, struct io *io, i
 {
 	char question[QUESTION_SIZE] = "";
 	struct pollfd peer = { .fd = fd, .events = POLLIN };
-	const bool is_own = ssh_dialog_is_from(dialog, fd, master, arena);
+	const bool is_own = ssh_dialog_is_from(dialog, fd, master);
 	/* Another process must not even hold up the loop. */
 	if ((!is_own && !dialog->has_user) ||
 	    TEMP_FAILURE_RETRY(poll(&peer, 1, QUESTION_MS)) != 1 ||

@@ -7,7 +7,6 @@
 
 #include <ctype.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
@@ -22,56 +21,31 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/same_file.h"
-#include "base/num.h"
+#include "base/process_stat.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 #include "helpers/proc/process.h"
 
 #define FILE_MAX ((size_t)4 << 20)
 
-/* Reads the start of a small file of a process. False if the process is gone. */
-static bool daemons_read_proc(pid_t pid, const char *name, char *out, size_t size)
-{
-	char path[64];
-	snprintf(path, sizeof(path), "/proc/%d/%s", (int)pid, name);
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd == -1)
-		return false;
-	ssize_t len = read(fd, out, size - 1);
-	close(fd);
-	out[MAX(len, 0)] = '\0';
-	return len > 0;
-}
-
-/* Returns the text of /proc/PID/stat from its field `number` on, by the numbers of proc(5); NULL: the process is gone. */
-static const char *daemons_stat_field(pid_t pid, int number, char *buffer, size_t size)
-{
-	const char *at = daemons_read_proc(pid, "stat", buffer, size) ? strrchr(buffer, ')') : NULL;
-	for (int i = 2; at != NULL && i < number; i++)
-		at = strchr(at + 1, ' ');
-	return at == NULL ? NULL : at + 1;
-}
-
 char daemons_state(pid_t pid)
 {
-	char buffer[512];
-	const char *state = daemons_stat_field(pid, 3, buffer, sizeof(buffer));
-	if (state == NULL || *state == 'Z')
+	struct process_stat stat;
+
+	if (!process_stat_read(pid, &stat) || stat.state == 'Z')
 		return 0;
-	return *state;
+	return stat.state;
 }
 
 int64_t daemons_started_ms(pid_t pid)
 {
-	char buffer[512];
+	struct process_stat stat;
 	struct timespec up;
-	int64_t ticks = 0;
-	const char *field = daemons_stat_field(pid, 22, buffer, sizeof(buffer));
-	if (field != NULL)
-		num_i64_bytes(field, strcspn(field, " "), 0, INT64_MAX / 1000, &ticks);
+
+	process_stat_read(pid, &stat);
 	clock_gettime(CLOCK_BOOTTIME, &up);
 	int64_t booted_ms = clock_wall_ms() - up.tv_sec * 1000 - up.tv_nsec / 1000000;
-	return booted_ms + ticks * 1000 / sysconf(_SC_CLK_TCK);
+	return booted_ms + stat.started * 1000 / sysconf(_SC_CLK_TCK);
 }
 
 bool daemons_differs(pid_t pid, const char *name, struct arena *arena)

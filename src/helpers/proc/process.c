@@ -7,7 +7,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
@@ -20,6 +19,7 @@
 #include "base/contents.h"
 #include "base/files/descriptors.h"
 #include "base/num.h"
+#include "base/process_stat.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
 
@@ -34,16 +34,11 @@
 /* A start script can wait for any time, and then exec its daemon. */
 #define SHELLS "sh|bash|dash|ksh|busybox"
 
-/* Fields of /proc/PID/stat, as proc(5) numbers them. */
-enum { STAT_STATE = 3, STAT_PARENT = 4, STAT_STARTED = 22 };
-
 struct process_entry {
 	int64_t pid;
 	ino_t inode; /* of its directory: changes if the ID is reused */
-	int64_t parent;
-	int64_t started;
+	struct process_stat stat;
 	int64_t due; /* when to read it again, in clock ticks since boot */
-	char name[64];
 	char program[64];
 };
 
@@ -72,29 +67,17 @@ const char *process_read_link(int64_t pid, const char *name, struct arena *arena
 	return text_or(contents_read_link(process_path(pid, name, arena), arena), "");
 }
 
-/* "PID (NAME) STATE PARENT ...", where the name can have blanks and parentheses. */
-static bool process_parse(int64_t pid, char *stat, struct process *out)
-{
-	const char *open = strchr(stat, '(');
-	char *rest = strrchr(stat, ')');
-	if (open == NULL || rest == NULL || rest[1] != ' ')
-		return false;
-	*rest = '\0';
-	rest += 2;
-	*out = (struct process){ .pid = pid, .name = open + 1 };
-	for (int field = STAT_STATE; field <= STAT_STARTED && rest != NULL; field++) {
-		const char *value = strsep(&rest, " ");
-		if (field == STAT_PARENT)
-			num_i64(value, 0, INT64_MAX, &out->parent);
-		else if (field == STAT_STARTED)
-			num_i64(value, 0, INT64_MAX, &out->started);
-	}
-	return true;
-}
-
 bool process_read(int64_t pid, struct arena *arena, struct process *out)
 {
-	return process_parse(pid, process_read_text(pid, "stat", arena), out);
+	struct process_stat stat;
+
+	if (!process_stat_read(pid, &stat))
+		return false;
+	*out = (struct process){ .pid = pid,
+				 .parent = stat.parent,
+				 .started = stat.started,
+				 .name = arena_strdup(arena, stat.name) };
+	return true;
 }
 
 bool process_read_user(int64_t pid, struct arena *arena, uid_t *uid, gid_t *gid)
@@ -134,41 +117,27 @@ static int64_t process_now_ticks(void)
 }
 
 /* This runs for each process of the host, so it makes as few system calls as it can. */
-static char *process_read_start(int proc, int64_t pid, const char *name, char text[static PATH_MAX])
-{
-	char path[32];
-	ssize_t len = 0;
-	snprintf(path, sizeof(path), "%d/%s", (int)pid, name);
-	const int fd = openat(proc, path, O_RDONLY | O_CLOEXEC);
-	if (fd != -1) {
-		len = read(fd, text, PATH_MAX - 1);
-		close(fd);
-	}
-	text[MAX(len, 0)] = '\0';
-	return text;
-}
-
 static bool process_read_entry(int proc, int64_t now, struct process_entry *entry)
 {
 	char path[32];
 	char text[PATH_MAX];
-	struct process process;
-	if (!process_parse(entry->pid, process_read_start(proc, entry->pid, "stat", text),
-			   &process))
+
+	if (!process_stat_read_at(proc, ".", entry->pid, &entry->stat))
 		return false;
-	entry->parent = process.parent;
-	entry->started = process.started;
-	snprintf(entry->name, sizeof(entry->name), "%.63s", process.name);
 
 	snprintf(path, sizeof(path), "%" PRId64 "/exe", entry->pid);
 	const ssize_t len = readlinkat(proc, path, text, sizeof(text) - 1);
 	text[MAX(len, 0)] = '\0';
-	if (len == -1 && errno == EACCES)
-		process_read_start(proc, entry->pid, "cmdline", text);
+	if (len == -1 && errno == EACCES) {
+		snprintf(path, sizeof(path), "%" PRId64 "/cmdline", entry->pid);
+		contents_read_start(proc, path, text, sizeof(text));
+	}
 	snprintf(entry->program, sizeof(entry->program), "%.63s", basename(text));
+
 	entry->due = now;
 	if (!text_is_choice(SHELLS, entry->program))
-		entry->due += MIN((now - entry->started) / 2, REREAD_MAX_S * sysconf(_SC_CLK_TCK));
+		entry->due +=
+			MIN((now - entry->stat.started) / 2, REREAD_MAX_S * sysconf(_SC_CLK_TCK));
 	return true;
 }
 
@@ -205,8 +174,8 @@ void process_list(struct arena *arena, struct vec *out)
 	table = process_scan(&last);
 	vec_done(&last);
 	VEC_FOREACH (const struct process_entry, entry, &table)
-		VEC_ADD(out, struct process, entry->pid, entry->parent, entry->started,
-			arena_strdup(arena, entry->name), arena_strdup(arena, entry->program));
+		VEC_ADD(out, struct process, entry->pid, entry->stat.parent, entry->stat.started,
+			arena_strdup(arena, entry->stat.name), arena_strdup(arena, entry->program));
 	vec_sort(out, sizeof(struct process), process_by_age);
 }
 

@@ -6,7 +6,6 @@
 #include "model/network/site_process.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +18,7 @@
 #include "base/contents.h"
 #include "base/files/descriptors.h"
 #include "base/num.h"
+#include "base/process_stat.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/profile.h"
@@ -31,9 +31,6 @@
 
 /* A daemon opens its listeners first. */
 #define SOCKETS_MAX 64
-
-/* The field of /proc/PID/stat, as proc(5) numbers them. */
-#define STAT_STARTED 22
 
 struct site_process {
 	struct arena *arena;
@@ -135,14 +132,11 @@ static const char *site_find_first(const char *group, struct arena *arena)
 	char *rest = site_read("/sys/fs/cgroup", file, arena);
 	if (*rest == '\0')
 		rest = site_read("/sys/fs/cgroup/systemd", file, arena);
-	for (const char *pid; (pid = strsep(&rest, "\n")) != NULL && *pid != '\0';) {
-		const char *path = arena_printf(arena, "/proc/%s", pid);
-		const char *at = strrchr(site_read(path, "stat", arena), ')');
-		for (int field = 2; at != NULL && field < STAT_STARTED; field++)
-			at = strchr(at + 1, ' ');
-		if (at != NULL && site_number(at + 1) < earliest) {
-			earliest = site_number(at + 1);
-			first = path;
+	for (int64_t pid; num_i64(strsep(&rest, "\n"), 0, INT32_MAX, &pid);) {
+		struct process_stat stat;
+		if (process_stat_read(pid, &stat) && stat.started < earliest) {
+			earliest = stat.started;
+			first = arena_printf(arena, "/proc/%" PRId64, pid);
 		}
 	}
 	return first;
