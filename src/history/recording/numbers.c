@@ -125,7 +125,7 @@ static bool numbers_decode(struct walk *walk, struct counted *source, struct cou
 	if (part == TRAFFIC_PART_COUNT)
 		return request_lines_read(text->data, text->len, record->at_ms, walk->arena,
 					  &record->items, &record->bursts);
-	/* Beside a series, errors are recorded only for earlier releases. */
+	/* Releases 1.0.0 and 1.1.0 recorded errors beside the series, which has them too. */
 	if (part == TRAFFIC_ERRORS && walk->era == TRAFFIC_WITH_SERIES)
 		return false;
 	if ((walk->taker->backends_only && part == TRAFFIC_SERVERS) ||

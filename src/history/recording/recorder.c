@@ -58,6 +58,7 @@ struct recorder {
 	struct segments *segments;
 	struct writer *writer;
 	char *about;
+	enum traffic_part first_part; /* of those that are recorded */
 	struct vec sources; /* struct kept_source */
 	struct request_log requests;
 	struct bytes out; /* records to be written */
@@ -225,6 +226,9 @@ struct recorder *recorder_open(const struct recorder_options *options, struct re
 	recorder->segments = segments;
 	recorder->writer = writer_new();
 	recorder->about = xstrdup(options->about);
+	/* A series has the failed requests. Only the demo's generated days lack one. */
+	const bool has_series = record_find_value(options->about, RECORD_BEGIN_SERIES) != NULL;
+	recorder->first_part = has_series ? TRAFFIC_PROXIES : TRAFFIC_ERRORS;
 	recorder->opened_ms = now.mono_ms;
 	recorder->marked_ms = now.mono_ms;
 	recorder->requests.begun_ms = now.mono_ms;
@@ -331,10 +335,9 @@ static void recorder_put_traffic(struct recorder *recorder, struct record_time n
 	struct bytes text = { 0 };
 	if (source->number == 0)
 		return;
-	for (int part = 0; part < TRAFFIC_PART_COUNT; part++) {
+	for (enum traffic_part part = recorder->first_part; part < TRAFFIC_PART_COUNT; part++) {
 		bytes_reset(&text);
-		if (traffic_keep(&source->traffic[part], (enum traffic_part)part, answer, len,
-				 now.mono_ms, &text))
+		if (traffic_keep(&source->traffic[part], part, answer, len, now.mono_ms, &text))
 			recorder_put_numbers(recorder, now, source, &text);
 	}
 	bytes_done(&text);
