@@ -13,7 +13,9 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/arena.h"
 #include "base/clock.h"
+#include "base/files/private_folder.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/size.h"
@@ -345,4 +347,9 @@ void io_job_cancel(struct io_job *job)
 	io_job_log_end(job, "cancelled");
 	if (!job->in_callback)
 		free(job);
+}
+
+const char *io_job_name_socket(struct io *io, struct arena *arena)
+{
+	return arena_printf(arena, "%s/%zu", folder_path(io->dir), ++io->dir_files);
 }

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/arena.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/error.h"
@@ -108,3 +109,6 @@ void io_job_fail_unstarted(struct io_job *job, const struct error *err);
 
 /* Milliseconds until the deadline, at least 0. */
 int64_t io_job_time_left(const struct io_job *job);
+
+/* A new path in the private directory, which must exist. */
+const char *io_job_name_socket(struct io *io, struct arena *arena);

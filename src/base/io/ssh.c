@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/queue.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -19,6 +20,7 @@
 #include "base/io/io_job.h"
 #include "base/io/ssh_agent.h"
 #include "base/io/ssh_auth.h"
+#include "base/io/ssh_forward.h"
 #include "base/io/ssh_key.h"
 #include "base/io/ssh_words.h"
 #include "base/io/tty_prompt.h"
@@ -38,7 +40,7 @@
 
 /* ConnectTimeout does not bound what comes after the first words of the other side. */
 #define CONNECT_LIMIT_MS   20000
-#define FORWARD_LIMIT_MS   10000
+#define SETTINGS_LIMIT_MS  10000
 #define SAID_MAX_BYTES     4096
 #define SETTINGS_MAX_BYTES 65536
 #define EXIT_SSH_FAILED    255
@@ -55,22 +57,6 @@
 #define TURN_MS 20
 
 enum link_state { LINK_DOWN = 0, LINK_CONNECTING, LINK_UP };
-
-enum forward_state { FORWARD_ABSENT = 0, FORWARD_ASKED, FORWARD_THERE, FORWARD_PROBED };
-
-/* A socket of a host that is forwarded to a local UNIX socket. */
-struct forward {
-	struct forward *next;
-	struct link *link;
-	const char *remote; /* a path, or "ADDRESS:PORT" as the host resolves it */
-	const char *local;
-	const char *target; /* "unix:LOCAL" */
-	enum forward_state state;
-	unsigned connection; /* for which the requests were made */
-	struct request request;
-	struct request probe; /* whether the socket is there */
-	struct io_job *job; /* of either */
-};
 
 /* The connection with a host. */
 struct link {
@@ -98,26 +84,24 @@ struct link {
 	struct timer watch;
 	int64_t begun_ms; /* monotonic: when the last attempt to connect began */
 	int64_t wanted_ms; /* monotonic: when the last request came */
-	struct remote *first; /* jobs that wait, in their order */
-	struct remote *last;
+	TAILQ_HEAD(, remote) queue; /* jobs that wait, in their order */
 	size_t sessions; /* that run */
 	size_t streams; /* of them, which do not end by themselves */
 	size_t room; /* how many may run at once */
 	struct timer again;
-	struct forward *forwards;
+	struct ssh_forwards forwards;
 };
 
 /* A job for another host. */
 struct remote {
 	struct link *link;
 	struct io_job *job;
-	struct remote *prev;
-	struct remote *next;
+	TAILQ_ENTRY(remote) entry; /* in the queue, while it waits */
 	bool waits;
 	bool session; /* it runs, and is counted */
 	bool stream;
 	unsigned refused; /* so often */
-	struct forward *forward; /* of a SOCKET */
+	struct ssh_forward *forward; /* of a SOCKET */
 	const struct request *asked;
 	struct request carried;
 	struct arena *arena; /* the words of `carried` */
@@ -127,38 +111,23 @@ static void pump(struct link *link);
 
 static void unqueue(struct remote *remote)
 {
-	struct link *link = remote->link;
-	if (remote->prev != NULL)
-		remote->prev->next = remote->next;
-	else
-		link->first = remote->next;
-	if (remote->next != NULL)
-		remote->next->prev = remote->prev;
-	else
-		link->last = remote->prev;
+	TAILQ_REMOVE(&remote->link->queue, remote, entry);
 	remote->waits = false;
 }
 
 static void enqueue(struct remote *remote)
 {
-	struct link *link = remote->link;
+	TAILQ_INSERT_TAIL(&remote->link->queue, remote, entry);
 	remote->waits = true;
-	remote->prev = link->last;
-	remote->next = NULL;
-	if (link->last != NULL)
-		link->last->next = remote;
-	else
-		link->first = remote;
-	link->last = remote;
 }
 
 /* Fails those that wait: all, or those for a forward. They are called back in the next turn. */
-static void fail_waiting(struct link *link, const struct forward *forward, const char *reason,
+static void fail_waiting(struct link *link, const struct ssh_forward *forward, const char *reason,
 			 bool refused)
 {
 	struct remote *next;
-	for (struct remote *remote = link->first; remote != NULL; remote = next) {
-		next = remote->next;
+	for (struct remote *remote = TAILQ_FIRST(&link->queue); remote != NULL; remote = next) {
+		next = TAILQ_NEXT(remote, entry);
 		if (forward != NULL && remote->forward != forward)
 			continue;
 		unqueue(remote);
@@ -199,11 +168,7 @@ static void link_down(struct link *link, const char *reason)
 	host_access_clear_failure(host_access_of(link->host));
 	link->state = LINK_DOWN;
 	link->master = NULL;
-	for (struct forward *forward = link->forwards; forward != NULL; forward = forward->next) {
-		io_job_cancel(forward->job);
-		forward->job = NULL;
-		forward->state = FORWARD_ABSENT;
-	}
+	ssh_forward_close_all(&link->forwards);
 	fail_waiting(link, NULL, reason, false);
 }
 
@@ -223,16 +188,7 @@ static bool ssh_has_sockets(const struct link *link)
 	struct stat st;
 	if (!link->has_control)
 		return true;
-	for (const struct forward *each = link->forwards; each != NULL; each = each->next) {
-		if (each->state == FORWARD_THERE && lstat(each->local, &st) == -1)
-			return false;
-	}
-	return lstat(link->own_control, &st) == 0;
-}
-
-static const char *ssh_name_socket(struct io *io, struct arena *arena)
-{
-	return arena_printf(arena, "%s/%zu", folder_path(io->dir), ++io->dir_files);
+	return ssh_forward_has_sockets(&link->forwards) && lstat(link->own_control, &st) == 0;
 }
 
 /* Gives a link that is down a place for its sockets, without the files of its last master. */
@@ -243,8 +199,7 @@ static bool ssh_provide_directory(struct link *link, struct error *err)
 		unlink(ssh_words_key_file(link->own_control, link->words));
 		return true;
 	}
-	for (struct forward *each = link->forwards; each != NULL; each = each->next)
-		each->local = NULL;
+	ssh_forward_forget_paths(&link->forwards);
 	return private_folder_renew(&link->io->dir, err);
 }
 
@@ -267,8 +222,8 @@ static void ssh_fail_job_here(struct remote *remote, const char *reason)
 
 static void ssh_fail_queue_here(struct link *link, const char *reason)
 {
-	while (link->first != NULL)
-		ssh_fail_job_here(link->first, reason);
+	while (!TAILQ_EMPTY(&link->queue))
+		ssh_fail_job_here(TAILQ_FIRST(&link->queue), reason);
 }
 
 static bool ssh_is_acting(const struct link *link)
@@ -334,7 +289,7 @@ static void ssh_open(void *user)
 	link->words = arena_new();
 	/* The last master may still be running, and removes its socket as it exits. Also, a child that
 	 * was lent that socket must not follow it to another host key. */
-	link->control = link->own_control = ssh_name_socket(link->io, link->words);
+	link->control = link->own_control = io_job_name_socket(link->io, link->words);
 	link->configured = (struct ssh_settings){ 0 };
 	link->connection++;
 	link->begun_ms = clock_mono_ms();
@@ -437,7 +392,7 @@ static void ask_settings(struct link *link, const char *const *argv)
 		.kind = REQUEST_COMMAND,
 		.argv = argv,
 		.has_no_terminal = true,
-		.timeout_ms = FORWARD_LIMIT_MS,
+		.timeout_ms = SETTINGS_LIMIT_MS,
 		.max_bytes = SETTINGS_MAX_BYTES,
 		.answer = &link->said,
 	};
@@ -589,6 +544,32 @@ static void ssh_log_in(void *user)
 		     ssh_auth_begin(&link->auth, link->control, variable, link->words));
 }
 
+static void ssh_on_forward_opened(void *user, const struct ssh_forward *forward,
+				  const struct outcome *outcome)
+{
+	struct link *link = user;
+	char reason[sizeof(outcome->reason)];
+	if (ssh_forward_is_open(forward))
+		pump(link);
+	else if (ssh_is_own_fault(outcome))
+		ssh_fail_queue_here(link, explain(outcome, reason, sizeof(reason)));
+	else
+		fail_waiting(link, forward, explain(outcome, reason, sizeof(reason)), false);
+}
+
+static void ssh_on_forward_probed(void *user, const struct ssh_forward *forward,
+				  const struct outcome *outcome)
+{
+	struct link *link = user;
+	char reason[sizeof(outcome->reason)];
+	if (outcome->is_own_fault) {
+		ssh_fail_queue_here(link, outcome->reason);
+		return;
+	}
+	const bool is_refused = ssh_forward_explain(forward, outcome, reason, sizeof(reason));
+	fail_waiting(link, forward, reason, is_refused);
+}
+
 static struct link *link_new(struct io *io, const char *host)
 {
 	struct link *link = xcalloc(1, sizeof(*link));
@@ -597,93 +578,26 @@ static struct link *link_new(struct io *io, const char *host)
 	link->host = arena_strdup(link->arena, host);
 	link->doing = arena_printf(link->arena, "connecting to %s over ssh", host);
 	link->room = SESSIONS_MAX;
+	TAILQ_INIT(&link->queue);
+	link->forwards = (struct ssh_forwards){ .io = io,
+						.host = link->host,
+						.arena = link->arena,
+						.opened = ssh_on_forward_opened,
+						.probed = ssh_on_forward_probed,
+						.user = link };
 	ssh_auth_init(&link->auth, io, link->host, &link->configured);
 	link->next = io->links;
 	io->links = link;
 	return link;
 }
 
-static struct link *link_find(struct io *io, const char *host)
+static struct link *link_find(const struct io *io, const char *host)
 {
 	for (struct link *link = io->links; link != NULL; link = link->next) {
 		if (strcmp(link->host, host) == 0)
 			return link;
 	}
 	return NULL;
-}
-
-static void forward_done(void *user, const struct outcome *outcome)
-{
-	struct forward *forward = user;
-	char reason[sizeof(outcome->reason)];
-	forward->job = NULL;
-	if (outcome->transport == TRANSPORT_OK && outcome->exit_status == 0) {
-		forward->state = FORWARD_THERE;
-		pump(forward->link);
-		return;
-	}
-	forward->state = FORWARD_ABSENT;
-	if (ssh_is_own_fault(outcome))
-		ssh_fail_queue_here(forward->link, explain(outcome, reason, sizeof(reason)));
-	else
-		fail_waiting(forward->link, forward, explain(outcome, reason, sizeof(reason)),
-			     false);
-}
-
-/* The command lines of a connection are made once for it. */
-static void forward_prepare(struct forward *forward)
-{
-	struct link *link = forward->link;
-	if (forward->connection == link->connection)
-		return;
-	forward->connection = link->connection;
-	if (forward->local == NULL) {
-		forward->local = ssh_name_socket(link->io, link->arena);
-		forward->target = arena_printf(link->arena, "unix:%s", forward->local);
-	}
-	forward->request = (struct request){
-		.kind = REQUEST_COMMAND,
-		.argv = ssh_forward_argv(link->host, link->control, forward->local, forward->remote,
-					 link->words),
-		.timeout_ms = FORWARD_LIMIT_MS,
-		.max_bytes = SAID_MAX_BYTES,
-	};
-	forward->probe = (struct request){
-		.kind = REQUEST_COMMAND,
-		.argv = ssh_probe_argv(forward->remote, link->words),
-		.host = link->host,
-		.timeout_ms = FORWARD_LIMIT_MS,
-		.max_bytes = SAID_MAX_BYTES,
-	};
-}
-
-static void forward_ask(struct forward *forward)
-{
-	static const struct io_callbacks callbacks = { .done = forward_done };
-	struct error err;
-	forward_prepare(forward);
-	forward->state = FORWARD_ASKED;
-	forward->job = io_job_begin(forward->link->io, &command_kind, &forward->request, &callbacks,
-				    forward, &err);
-	if (forward->job == NULL)
-		die("cannot set up ssh forwarding: %s", err.text);
-}
-
-/* The forward of a socket of the host; made where it is the first one's that asks. */
-static struct forward *forward_for(struct link *link, const char *target)
-{
-	const char *remote = strchr(target, ':') + 1;
-	struct forward *forward;
-	for (forward = link->forwards; forward != NULL; forward = forward->next) {
-		if (strcmp(forward->remote, remote) == 0)
-			return forward;
-	}
-	forward = arena_alloc(link->arena, sizeof(*forward));
-	forward->link = link;
-	forward->remote = arena_strdup(link->arena, remote);
-	forward->next = link->forwards;
-	link->forwards = forward;
-	return forward;
 }
 
 /* Whether a job that waits can be carried out now. What never ends leaves room for the others. */
@@ -693,9 +607,8 @@ static bool is_ready(const struct remote *remote)
 	if (remote->forward == NULL)
 		return link->sessions < link->room &&
 		       (!remote->stream || link->streams + 1 < link->room);
-	if (remote->forward->state == FORWARD_ABSENT)
-		forward_ask(remote->forward);
-	return remote->forward->state == FORWARD_THERE;
+	ssh_forward_open(remote->forward, link->control, link->words);
+	return ssh_forward_is_open(remote->forward);
 }
 
 /* The job goes on as one of this host that asks through ssh. */
@@ -706,7 +619,7 @@ static void carry_out(struct remote *remote)
 	*carried = *remote->asked;
 	carried->host = NULL;
 	if (remote->forward != NULL) {
-		carried->target = remote->forward->target;
+		carried->target = ssh_forward_target(remote->forward);
 		job->kind = &socket_kind;
 	} else {
 		carried->mark = remote->link->greets ? ssh_mark : NULL;
@@ -741,15 +654,15 @@ static bool ssh_is_crowded_out(const struct remote *remote)
 static void pump(struct link *link)
 {
 	struct remote *next;
-	if (link->state != LINK_UP || link->first == NULL)
+	if (link->state != LINK_UP || TAILQ_EMPTY(&link->queue))
 		return;
 	if (!ssh_has_directory(link)) {
 		ssh_fail_queue_here(link, lost_directory);
 		timer_start(link->io, &link->watch, 0, ssh_drop, link);
 		return;
 	}
-	for (struct remote *remote = link->first; remote != NULL; remote = next) {
-		next = remote->next;
+	for (struct remote *remote = TAILQ_FIRST(&link->queue); remote != NULL; remote = next) {
+		next = TAILQ_NEXT(remote, entry);
 		if (is_ready(remote)) {
 			unqueue(remote);
 			carry_out(remote);
@@ -799,7 +712,7 @@ static void remote_start(struct io_job *job)
 	remote->arena = arena_new();
 	remote->stream = job->request->kind == REQUEST_STREAM;
 	if (job->request->kind == REQUEST_SOCKET)
-		remote->forward = forward_for(link, job->request->target);
+		remote->forward = ssh_forward_get(&link->forwards, job->request->target);
 	job->remote = remote;
 	job->away = &away;
 	job->doing = link->doing;
@@ -875,57 +788,6 @@ static void wait_for_room(struct remote *remote)
 		timer_start(link->io, &link->again, REFUSED_WAIT_MS, try_again, link);
 }
 
-static void probe_done(void *user, const struct outcome *outcome)
-{
-	struct forward *forward = user;
-	char reason[sizeof(outcome->reason)];
-	forward->job = NULL;
-	forward->state = FORWARD_ABSENT;
-	if (outcome->is_own_fault) {
-		ssh_fail_queue_here(forward->link, outcome->reason);
-		return;
-	}
-	if (forward->remote[0] != '/') {
-		snprintf(reason, sizeof(reason),
-			 "cannot connect to %.80s: no process is listening, or sshd forbids "
-			 "forwarding (AllowTcpForwarding, DisableForwarding)",
-			 forward->remote);
-		fail_waiting(forward->link, forward, reason, false);
-		return;
-	}
-	bool exists = outcome->transport == TRANSPORT_OK && outcome->exit_status == 0;
-	if (exists)
-		snprintf(reason, sizeof(reason),
-			 "%.80s exists, but sshd cannot forward to it: forwarding may be disabled "
-			 "(AllowStreamLocalForwarding, DisableForwarding), or no process is "
-			 "listening",
-			 forward->remote);
-	else
-		snprintf(reason, sizeof(reason),
-			 "cannot connect to %.80s; check that the socket exists and that this user "
-			 "can open it",
-			 forward->remote);
-	fail_waiting(forward->link, forward, reason, !exists);
-}
-
-/* A connection is taken here before it is known whether anybody takes it there. Who waits for the forward is told what the
- * host says of the socket. */
-static void probe(struct remote *remote)
-{
-	static const struct io_callbacks callbacks = { .done = probe_done };
-	struct forward *forward = remote->forward;
-	struct link *link = remote->link;
-	struct error err;
-	enqueue(remote);
-	if (forward->state == FORWARD_PROBED)
-		return;
-	forward->state = FORWARD_PROBED;
-	forward->job =
-		io_job_begin(link->io, &remote_kind, &forward->probe, &callbacks, forward, &err);
-	if (forward->job == NULL)
-		die("cannot check the socket: %s", err.text);
-}
-
 static bool is_refused(const struct outcome *outcome)
 {
 	return outcome->exit_status == EXIT_SSH_FAILED &&
@@ -938,9 +800,8 @@ static bool goes_on(struct io_job *job)
 {
 	struct remote *remote = job->remote;
 	struct outcome *outcome = &job->outcome;
-	bool forwarded = remote->forward != NULL && !remote->waits &&
-			 (remote->forward->state == FORWARD_THERE ||
-			  remote->forward->state == FORWARD_PROBED);
+	bool forwarded =
+		remote->forward != NULL && !remote->waits && ssh_forward_is_in_use(remote->forward);
 	bool over = outcome->transport == TRANSPORT_OK || outcome->transport == TRANSPORT_FAILED;
 	if (outcome->bytes > 0 || !over || outcome->is_own_fault ||
 	    remote->link->state != LINK_UP || (!forwarded && !remote->session))
@@ -956,10 +817,12 @@ static bool goes_on(struct io_job *job)
 	job->begun = false;
 	job->request = remote->asked;
 	job->doing = remote->link->doing;
-	if (forwarded)
-		probe(remote);
-	else
+	if (forwarded) {
+		enqueue(remote);
+		ssh_forward_probe(remote->forward);
+	} else {
 		wait_for_room(remote);
+	}
 	return true;
 }
 
@@ -982,17 +845,15 @@ static void leave(struct io_job *job)
 
 unsigned ssh_connection(const struct io *io, const char *host)
 {
-	for (const struct link *link = io->links; link != NULL; link = link->next) {
-		if (strcmp(link->host, host) == 0)
-			return link->state == LINK_UP ? link->connection : 0;
-	}
-	return 0;
+	const struct link *link = link_find(io, host);
+	return link != NULL && link->state == LINK_UP ? link->connection : 0;
 }
 
 bool ssh_has_first_login_pending(const struct io *io)
 {
 	for (const struct link *link = io->links; link != NULL; link = link->next) {
-		if (link->connection == 1 && link->state == LINK_CONNECTING && link->first != NULL)
+		if (link->connection == 1 && link->state == LINK_CONNECTING &&
+		    !TAILQ_EMPTY(&link->queue))
 			return true;
 	}
 	return false;
