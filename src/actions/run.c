@@ -1,25 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Executes a plan's steps, logs them for audit and undo, and waits for the expected outcome. */
+/* Executes a plan's steps, audits them, and waits for the expected outcome. */
 
 #include "actions/run.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
-#include <unistd.h>
 
 #include "actions/announce.h"
 #include "actions/audit.h"
 #include "actions/commands/carry_over.h"
 #include "actions/commands/command.h"
 #include "actions/commands/servers.h"
-#include "actions/journal.h"
-#include "actions/journal_reserve.h"
 #include "actions/lock.h"
 #include "actions/preflight.h"
 #include "actions/request.h"
+#include "actions/run_journal.h"
 #include "actions/sandbox/preview.h"
 #include "actions/service_verify.h"
 #include "actions/temp_change_notes.h"
@@ -35,18 +33,11 @@
 #include "base/lines.h"
 #include "base/mem.h"
 #include "base/text.h"
-#include "base/user.h"
 #include "base/vec.h"
 #include "collectors/source.h"
 #include "engine/engine.h"
 #include "engine/simulation.h"
 #include "model/tri.h"
-
-/* Writes to the journal. False with `err`; `*busy`: another process is writing, try again. */
-typedef bool (*journal_write_fn)(struct action_run *run, bool *busy, struct error *err);
-
-/* Called after the write; `err` is NULL if it worked. */
-typedef void (*journal_written_fn)(struct action_run *run, const struct error *err);
 
 /* How long a stop is waited for while the cluster makes no progress. */
 #define STOP_STALL_MS ((int64_t)120000)
@@ -56,8 +47,7 @@ typedef void (*journal_written_fn)(struct action_run *run, const struct error *e
 struct action_run {
 	struct action_options options;
 	struct arena *arena;
-	int64_t id;
-	struct clock_stamp clocks;
+	struct run_journal *journal;
 	size_t step; /* the current or next one; after the last: the outcome is verified */
 	/* end of the last step that changes something, as older data does not show its effect; wall clock */
 	int64_t acted_ms;
@@ -80,15 +70,6 @@ struct action_run {
 	bool ended;
 	bool stopping; /* before the next step */
 	bool simulation_acts; /* the simulation runs a step */
-
-	enum journal_state state;
-	int held; /* descriptor that marks the journal entry as under way, or -1 */
-	struct journal_reserve reserve;
-
-	journal_write_fn write; /* the write that is under way */
-	journal_written_fn written;
-	int64_t write_until_ms; /* monotonic */
-	struct timer write_timer;
 
 	struct vec learned; /* of struct condition: expected too, known only from finished steps */
 	struct vec missed; /* of const struct step *: failed, but the plan continued */
@@ -131,161 +112,21 @@ static bool run_audit(const struct action_run *run, const char *step, const char
 	return audit_write(&record, clock_wall_ms(), err);
 }
 
-/* Returns the journal entry with the progress of the plan and its undo steps. */
-static struct journal_entry run_make_entry(struct action_run *run)
+static enum run_journal_stage run_final_stage(const struct action_result *result)
 {
-	const struct plan *plan = run->options.plan;
-	struct journal_entry entry = {
-		.id = run->id,
-		.clocks = run->clocks,
-		.state = run->state,
-		.done = run->step,
-		.total = plan->steps.count,
-		.summary = plan->summary,
-		.command = run->options.command,
-		.user = user_name(),
-		.target = plan->target,
-		.left = plan->expected.items,
-		.left_count = run->state == JOURNAL_DONE ? plan->expected.count : 0,
-		.took_ms = run->state == JOURNAL_DONE ? clock_mono_ms() - run->begun_ms + 1 : 0,
-		.measured = run->result.measured,
+	static const enum run_journal_stage stages[] = {
+		[RUN_DONE] = RUN_JOURNAL_DONE,     [RUN_REFUSED] = RUN_JOURNAL_REFUSED,
+		[RUN_FAILED] = RUN_JOURNAL_FAILED, [RUN_DIFFERENT] = RUN_JOURNAL_FAILED,
+		[RUN_LATE] = RUN_JOURNAL_FAILED,   [RUN_STOPPED] = RUN_JOURNAL_STOPPED,
 	};
-	/* A continued action must not repeat finished work, so an unfinished entry has only the remaining input. */
-	if (run->options.input != NULL)
-		entry.input = run->state == JOURNAL_BEGUN
-				      ? command_input_left(run->options.input, plan, run->step,
-							   run->arena)
-				      : *run->options.input;
-	/* Undo also a step that has begun, since it may have worked; but not one that settles earlier steps, since it
-	 * may have failed. A stopped action had not begun its next step. */
-	size_t begun = run->step;
-	if (begun < plan->steps.count && plan_step(plan, begun)->settles == 0 &&
-	    run->result.outcome != RUN_STOPPED)
-		begun++;
-	entry.undo = plan_undo(plan, begun, run->arena, &entry.undo_count, &entry.undo_reason);
-	journal_note_places(&entry, plan, run->options.engine, run->arena);
-	return entry;
-}
-
-static bool run_begin_entry(struct action_run *run, bool *busy, struct error *err)
-{
-	struct journal_entry entry = run_make_entry(run);
-	const struct journal_entry *of = run->options.continues;
-	if (!journal_reserve_take(&run->reserve, run->options.stored_name, entry.total, err))
-		return false;
-	run->held = journal_begin(run->options.stored_name, &entry, of == NULL ? 0 : of->id,
-				  run->options.undo_of, busy, err);
-	run->id = entry.id;
-	return run->held != -1;
-}
-
-static bool run_update_entry(struct action_run *run, bool *busy, struct error *err)
-{
-	const struct journal_entry entry = run_make_entry(run);
-	return journal_write(run->options.stored_name, &entry, busy, err);
-}
-
-static bool run_end_entry(struct action_run *run, bool *busy, struct error *err)
-{
-	const struct journal_entry entry = run_make_entry(run);
-	return journal_write_end(run->options.stored_name, &entry, &run->reserve, busy, err);
-}
-
-static bool run_withdraw_entry(struct action_run *run, bool *busy, struct error *err)
-{
-	if (run->options.continues == NULL)
-		return journal_forget(run->options.stored_name, run->id, busy, err);
-	/* The interrupted action stays interrupted. */
-	struct journal_entry entry = *run->options.continues;
-	entry.id = run->id;
-	entry.clocks = run->clocks;
-	return journal_write(run->options.stored_name, &entry, busy, err);
-}
-
-/* Returns the steps of an undo that are left: those that failed and those that have not begun. */
-static const struct step *run_steps_left(const struct action_run *run, size_t *count)
-{
-	const struct plan *plan = run->options.plan;
-	struct step *left = arena_array(run->arena, plan->steps.count + 1, sizeof(*left));
-	*count = 0;
-	VEC_FOREACH (const struct step *, missed, &run->missed) {
-		if ((*missed)->kind != STEP_WAIT)
-			left[(*count)++] = **missed;
-	}
-	for (size_t i = run->step; i < plan->steps.count; i++) {
-		if (plan_step(plan, i)->kind != STEP_WAIT)
-			left[(*count)++] = *plan_step(plan, i);
-	}
-	return left;
-}
-
-static bool run_mark_undone(struct action_run *run, bool *busy, struct error *err)
-{
-	size_t count;
-	const struct step *left = run_steps_left(run, &count);
-	return journal_mark_undone(run->options.stored_name, run->options.undo_of, left, count,
-				   busy, err);
-}
-
-/* While another process writes to the journal, writing is tried again from the loop: for how long, and how often. */
-#define WAIT_MS  5000
-#define AGAIN_MS 20
-
-static void run_try_write(void *data);
-
-/* Calls `written` once: at once if no other process is writing, else from the loop. One write at a time; `written` may start the next. */
-static void run_write_journal(struct action_run *run, journal_write_fn write,
-			      journal_written_fn written)
-{
-	run->write = write;
-	run->written = written;
-	run->write_until_ms = clock_mono_ms() + WAIT_MS;
-	if (run->options.simulation != NULL)
-		written(run, NULL);
-	else
-		run_try_write(run);
-}
-
-static void run_try_write(void *data)
-{
-	struct action_run *run = data;
-	struct error err;
-	bool busy = false;
-	bool ok = run->write(run, &busy, &err);
-	/* After its own entry, an undo updates the entry of the action that it takes back. */
-	bool undoes = run->options.undo_of > 0 && run->result.outcome != RUN_REFUSED;
-	if (!ok && busy && clock_mono_ms() < run->write_until_ms)
-		timer_start(run->options.io, &run->write_timer, AGAIN_MS, run_try_write, run);
-	else if (ok && undoes && run->write != run_mark_undone)
-		run_write_journal(run, run_mark_undone, run->written);
-	else
-		run->written(run, ok ? NULL : &err);
-}
-
-static void run_write_end(struct action_run *run, journal_written_fn written)
-{
-	bool refused = run->result.outcome == RUN_REFUSED;
-	bool is_done = run->result.outcome == RUN_DONE || run->service_down;
-	run->state = is_done ? JOURNAL_DONE : JOURNAL_STOPPED;
-	/* A run that was refused before its entry was written has none. */
-	if (refused && run->held == -1)
-		written(run, NULL);
-	else
-		run_write_journal(run, refused ? run_withdraw_entry : run_end_entry, written);
-}
-
-static void run_release_entry(struct action_run *run)
-{
-	if (run->held != -1)
-		close(run->held);
-	run->held = -1;
-	journal_reserve_drop(&run->reserve);
+	_Static_assert(ARRAY_SIZE(stages) == RUN_OUTCOME_COUNT, "one for each outcome");
+	return result->service_down ? RUN_JOURNAL_DONE : stages[result->outcome];
 }
 
 static void run_report_done(void *data)
 {
 	struct action_run *run = data;
-	run_release_entry(run);
+	run_journal_release(run->journal);
 	run->options.done(run->options.user, &run->result);
 }
 
@@ -300,8 +141,9 @@ static enum note_outcome run_note_outcome(enum action_outcome outcome)
 	return outcomes[outcome];
 }
 
-static void run_end_written(struct action_run *run, const struct error *err)
+static void run_end_written(void *user, const struct error *err)
 {
+	struct action_run *run = user;
 	if (err != NULL)
 		run_report(run, "could not write the journal: %s", err->text);
 	timer_stop(&run->timer);
@@ -358,7 +200,8 @@ static void run_finish(struct action_run *run, enum action_outcome outcome, cons
 		audit_text = arena_printf(run->arena, "%s; %s", audit_text, run->kept);
 	if (!run_audit(run, NULL, audit_text, &err))
 		run_report(run, "%s", err.text);
-	run_write_end(run, run_end_written);
+	run_journal_end(run->journal, run_final_stage(&run->result), run->result.measured,
+			run_end_written);
 }
 
 static void run_next_step(void *data);
@@ -374,11 +217,18 @@ static void run_continue(void *data)
 	run_next_step(run);
 }
 
-static void run_step_written(struct action_run *run, const struct error *err)
+static void run_step_written(void *user, const struct error *err)
 {
+	struct action_run *run = user;
 	if (err != NULL)
 		run_report(run, "could not write the journal: %s", err->text);
 	run_set_timer(run, CLOCK_TICK_MS, run_continue);
+}
+
+static void run_advance(struct action_run *run)
+{
+	run->step++;
+	run_journal_update(run->journal, run->step, run_step_written);
 }
 
 static void run_step_done(struct action_run *run)
@@ -394,8 +244,7 @@ static void run_step_done(struct action_run *run)
 		temp_change_notes_step_done(run->temp_changes, run->step);
 	if (run->options.stepped != NULL)
 		run->options.stepped(run->options.user, step);
-	run->step++;
-	run_write_journal(run, run_update_entry, run_step_written);
+	run_advance(run);
 }
 
 /* Continues without this step, which the outcome reports. */
@@ -407,8 +256,7 @@ static void run_miss_step(struct action_run *run, enum action_outcome as, const 
 	run->missed_as = as;
 	bytes_join(&run->missed_why, "; ", "%s: %s", plan_step_text(step, text, sizeof(text)), why);
 	run_report(run, "step not completed: %s", why);
-	run->step++;
-	run_write_journal(run, run_update_entry, run_step_written);
+	run_advance(run);
 }
 
 static void run_step_failed(struct action_run *run, const char *why)
@@ -783,8 +631,7 @@ static void run_stay_tested(void *user, const char *why)
 	if (run->temp_changes != NULL)
 		temp_change_notes_step_skipped(run->temp_changes, run->step);
 	run_report(run, "%s: %s", step->kept, why);
-	run->step++;
-	run_write_journal(run, run_update_entry, run_step_written);
+	run_advance(run);
 }
 
 static void run_carry_over(struct action_run *run, const struct step *step)
@@ -807,8 +654,7 @@ static void run_carry_over(struct action_run *run, const struct step *step)
 	    server_find_changed(cluster, step->instance, &step->change) == NULL)
 		run_note_kept(run,
 			      arena_printf(run->arena, "did not %s: %s", step->text, obstacle));
-	run->step++;
-	run_write_journal(run, run_update_entry, run_step_written);
+	run_advance(run);
 }
 
 /* All servers were taken out before the first wait for their sessions, so these share one limit. */
@@ -865,8 +711,9 @@ static void run_next_step(void *data)
 	}
 }
 
-static void run_begin_written(struct action_run *run, const struct error *err)
+static void run_begin_written(void *user, const struct error *err)
 {
+	struct action_run *run = user;
 	if (err != NULL) {
 		run_finish(run, RUN_REFUSED, err->text);
 		return;
@@ -894,7 +741,7 @@ static void run_start(void *data)
 	if (run->options.refusal != NULL)
 		run_finish(run, RUN_REFUSED, run->options.refusal);
 	else if (run_audit(run, NULL, action_note_audit_word(NOTE_OPEN), &err))
-		run_write_journal(run, run_begin_entry, run_begin_written);
+		run_journal_begin(run->journal, run_begin_written);
 	else
 		run_finish(run, RUN_REFUSED, err.text);
 }
@@ -926,13 +773,21 @@ struct action_run *action_run_new(const struct action_options *options)
 	struct action_run *run = xcalloc(1, sizeof(*run));
 	run->options = *options;
 	run->arena = arena_new();
-	run->id = clock_wall_ms();
-	run->clocks = clock_stamp_now();
-	run->begun_wall_ms = run->id;
-	run->begun_ms = clock_mono_ms();
-	run->acted_ms = run->id;
-	run->acted_mono_ms = run->begun_ms;
-	run->held = -1;
+	run->acted_ms = run->begun_wall_ms = clock_wall_ms();
+	run->acted_mono_ms = run->begun_ms = clock_mono_ms();
+	run->journal = run_journal_new(&(struct run_journal_options){
+		.io = options->io,
+		.engine = options->engine,
+		.is_simulated = options->simulation != NULL,
+		.stored_name = options->stored_name,
+		.plan = options->plan,
+		.command = options->command,
+		.input = options->input,
+		.continues = options->continues,
+		.undo_of = options->undo_of,
+		.missed = &run->missed,
+		.user = run,
+	});
 	run_note_start(run);
 	if (options->simulation != NULL || options->refusal != NULL)
 		run_set_timer(run, 0, run_start);
@@ -1015,7 +870,7 @@ bool action_run_is_acting(const struct action_run *run)
 static void run_cancel(struct action_run *run)
 {
 	timer_stop(&run->timer);
-	timer_stop(&run->write_timer);
+	run_journal_cancel(run->journal);
 	preflight_free(run->preflight);
 	service_verify_free(run->service_verify);
 	verify_free(run->verification);
@@ -1054,7 +909,7 @@ void action_run_free(struct action_run *run)
 	run_cancel(run);
 	announce_free(run->announcement);
 	temp_change_notes_free(run->temp_changes);
-	run_release_entry(run);
+	run_journal_free(run->journal);
 	vec_done(&run->learned);
 	vec_done(&run->missed);
 	vec_done(&run->skipped);
