@@ -257,7 +257,7 @@ static void runner_enter_stage(struct job_run *run)
 	}
 	run->at = AT_WORK;
 	/* Stages that only read need no record: a resumed job repeats them. */
-	if (run->kept && (stage->kind == JOB_EACH || stage->kind == JOB_REQUIRE))
+	if (run->saving == JOB_SAVED && (stage->kind == JOB_EACH || stage->kind == JOB_REQUIRE))
 		runner_work(run);
 	else
 		stage_write(run, AT_WRITING);
@@ -267,7 +267,7 @@ static void runner_enter_stage(struct job_run *run)
 static const char *runner_taken(const struct job_run *run)
 {
 	const struct cluster *cluster = engine_cluster(run->options.engine);
-	if (!run->kept || cluster == NULL || cluster->cib == NULL ||
+	if (run->saving != JOB_SAVED || cluster == NULL || cluster->cib == NULL ||
 	    cluster->snapshot->cib == NULL || run->keep_since_ms != 0)
 		return NULL;
 	const struct cib_pairs *job = &cluster->cib->job;

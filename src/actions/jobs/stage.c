@@ -101,28 +101,32 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 {
 	struct job_run *run = user;
 	int64_t now_ms = clock_mono_ms();
+	const bool was_saved = run->saving == JOB_SAVED;
+	/* A job that was never saved has done nothing. */
+	const enum job_outcome failure = was_saved ? JOB_STOPPED : JOB_REFUSED;
+
 	/* It was stopped from elsewhere during the write. */
 	if (run->at == AT_OVER)
 		return;
-	if (outcome == JOB_KEPT_BY_OTHER && run->doubtful) {
-		run->doubtful = false; /* the first writing was not done */
+	if (outcome == JOB_KEPT_BY_OTHER && run->saving == JOB_MAYBE_SAVED) {
+		run->saving = JOB_UNSAVED; /* the first write was not done */
 		stage_write_again(run);
 	} else if (outcome == JOB_KEPT_BY_OTHER) {
 		stage_end_with(run,
-			       run->kept || run->owner_before != NULL ? JOB_TAKEN : JOB_REFUSED,
-			       run->kept ? "another operator has taken over or stopped the job"
+			       was_saved || run->owner_before != NULL ? JOB_TAKEN : JOB_REFUSED,
+			       was_saved ? "another operator has taken over or stopped the job"
 					 : "another job already exists: see holter job");
 	} else if (outcome == JOB_NOT_KEPT && now_ms - run->keep_since_ms < KEEP_MS) {
-		run->doubtful = !run->kept;
+		if (!was_saved)
+			run->saving = JOB_MAYBE_SAVED;
 		stage_report_wait(run, "cannot save the job state in the CIB yet");
 	} else if (outcome == JOB_NOT_WRITABLE) {
-		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED, why);
+		stage_end_with(run, failure, why);
 	} else if (outcome == JOB_NOT_KEPT) {
-		stage_end_with(run, run->kept ? JOB_STOPPED : JOB_REFUSED,
+		stage_end_with(run, failure,
 			       arena_printf(run->arena, "cannot save the job state: %s", why));
 	} else {
-		run->kept = true;
-		run->doubtful = false;
+		run->saving = JOB_SAVED;
 		run->kept_mono_ms = now_ms;
 		run->keep_since_ms = 0;
 		run->owner_before = run->state.owner;
@@ -138,9 +142,9 @@ static void stage_on_written(void *user, enum job_kept outcome, const char *why)
 
 void stage_write_again(struct job_run *run)
 {
-	const char *owner = run->doubtful ? run->state.owner : run->owner_before;
+	const char *owner = run->saving == JOB_MAYBE_SAVED ? run->state.owner : run->owner_before;
 	/* holter may be interrupted while it waits, and a resumed job must not repeat a stage. */
-	if (run->kept)
+	if (run->saving == JOB_SAVED)
 		job_state_file_copy(run->state_file, &run->state);
 	if (run->at == AT_ENDING && run->outcome == JOB_FINISHED)
 		job_state_file_remove(run->state_file, run->owner_before);

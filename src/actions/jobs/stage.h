@@ -28,6 +28,13 @@ enum at {
 	AT_OVER,
 };
 
+/* Whether the cluster has this run's state. */
+enum job_saving {
+	JOB_UNSAVED = 0,
+	JOB_MAYBE_SAVED, /* the first write has failed, but may have been done */
+	JOB_SAVED, /* from now on, another owner there means that the job was taken over */
+};
+
 struct job_run {
 	struct job_run_options options;
 	const struct job *job;
@@ -39,11 +46,9 @@ struct job_run {
 	const char *owner_before;
 	struct job_state_file *state_file;
 	struct stop_request *stop_request;
-	/* the state was written once: another owner in the cluster now means that the job was taken over */
-	bool kept;
+	enum job_saving saving;
 	int64_t kept_mono_ms; /* when it was last written */
 	int64_t keep_since_ms; /* when the present attempts to write began; 0: none */
-	bool doubtful; /* the first writing failed, but may have been done */
 	bool outdated; /* the state has changed since the present writing began */
 
 	enum at at;

@@ -267,14 +267,14 @@ void demo_repair(struct demo *demo, enum story_kind kind, const char *node)
 			index = i;
 	}
 	if (story_repair(&demo->story, kind, index))
-		demo->waiting = !demo->broken;
+		demo->waiting = demo->health != DEMO_BROKEN;
 }
 
 /* A person's step is done, and what came of it is known. */
 static void end_order(struct demo *demo, const char *why)
 {
 	demo->working = false;
-	demo->order_over = true;
+	demo->order_stage = DEMO_STEP_OVER;
 	/* The agents set their promotion scores again as the story has it. */
 	const struct step_change *change = &demo->order->change;
 	if (why[0] == '\0' && step_change_is(change, CHANGE_NODE_ATTRIBUTE, NULL, "standby") &&
@@ -303,12 +303,12 @@ static void mend(struct demo *demo, const struct error *why)
 	if (demo->done != NULL) {
 		demo_done_fn done = demo->done;
 		demo->done = NULL;
-		demo->broken = true;
+		demo->health = DEMO_BROKEN;
 		done(demo->done_user, why);
 		return;
 	}
-	bool again = demo->repairing;
-	demo->repairing = true;
+	const bool again = demo->health != DEMO_HEALTHY;
+	demo->health = DEMO_REPAIRING;
 	demo->story.open_count = 0;
 	if (!again && set_up(demo, &err)) {
 		snprintf(text, sizeof(text), "the cluster was reset: %s", why->text);
@@ -317,7 +317,7 @@ static void mend(struct demo *demo, const struct error *why)
 		advance(demo);
 		return;
 	}
-	demo->broken = true;
+	demo->health = DEMO_BROKEN;
 	snprintf(text, sizeof(text), "the demo has stopped: %s", err.text);
 	say(demo, SEVERITY_CRITICAL, text);
 }
@@ -345,7 +345,7 @@ static void complete(struct demo *demo)
 		demo->due_ms += BOOT_MS;
 		return;
 	}
-	demo->repairing = false;
+	demo->health = DEMO_HEALTHY;
 	if (demo->done != NULL) {
 		demo_done_fn done = demo->done;
 		demo->done = NULL;
@@ -398,7 +398,7 @@ static bool run_step(struct demo *demo)
 	const struct demo_step *step = &demo->script.steps[demo->step];
 	demo->working = true;
 	/* The past of a new cluster is some days old; what happens now happens now. */
-	if (demo->done == NULL && !demo->repairing)
+	if (demo->done == NULL && demo->health == DEMO_HEALTHY)
 		demo->acted_ms = demo->now_ms;
 	if (demo_act(demo, step, step_ended, &err))
 		return false;
@@ -480,7 +480,7 @@ static bool fence(struct demo *demo, struct error *err)
 static void begin_order(struct demo *demo)
 {
 	struct error err = { "" };
-	demo->order_begun = true;
+	demo->order_stage = DEMO_STEP_RUNNING;
 	if (demo->order->kind == STEP_SOCKET) {
 		demo_hosts_send(demo, demo->order, &err);
 		end_order(demo, err.text);
@@ -511,10 +511,10 @@ static void begin_order(struct demo *demo)
 bool demo_carry(struct demo *demo, const struct step *step, demo_done_fn done, void *user,
 		struct error *err)
 {
-	if (demo->broken || demo->order != NULL)
+	if (demo->health == DEMO_BROKEN || demo->order != NULL)
 		return error_set(err, "the demo cannot do that right now");
 	demo->order = step;
-	demo->order_begun = demo->order_over = false;
+	demo->order_stage = DEMO_STEP_WAITING;
 	demo->ordered = done;
 	demo->ordered_user = user;
 	return true;
@@ -525,23 +525,23 @@ static void tell_order(struct demo *demo)
 {
 	demo_done_fn done = demo->ordered;
 	const struct error err = demo->order_error;
-	if (!demo->order_over)
+	if (demo->order_stage != DEMO_STEP_OVER)
 		return;
 	demo->order = NULL;
-	demo->order_begun = demo->order_over = false;
+	demo->order_stage = DEMO_STEP_NONE;
 	done(demo->ordered_user, err.text[0] == '\0' ? NULL : &err);
 }
 
 /* Between two steps of the story; a fencing has steps of its own, and waits for the last of those. */
 static bool is_order_due(const struct demo *demo)
 {
-	return demo->order != NULL && !demo->order_begun &&
+	return demo->order_stage == DEMO_STEP_WAITING &&
 	       (!plan_step_fences(demo->order) || demo->step >= demo->script.count);
 }
 
 static void advance(struct demo *demo)
 {
-	while (!demo->working && !demo->broken) {
+	while (!demo->working && demo->health != DEMO_BROKEN) {
 		if (is_order_due(demo)) {
 			begin_order(demo);
 			continue;
@@ -587,6 +587,6 @@ void demo_event(struct demo *demo, int64_t now_ms)
 {
 	if (now_ms > demo->now_ms)
 		demo->now_ms = now_ms;
-	demo->waiting = !demo->broken;
+	demo->waiting = demo->health != DEMO_BROKEN;
 	advance(demo);
 }

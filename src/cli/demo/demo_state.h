@@ -78,6 +78,20 @@ struct demo_pending {
 	char node[STORY_NAME_SIZE]; /* whose history has it */
 };
 
+/* How far a person's step has come. */
+enum demo_step_stage {
+	DEMO_STEP_NONE = 0,
+	DEMO_STEP_WAITING,
+	DEMO_STEP_RUNNING,
+	DEMO_STEP_OVER, /* the next tick reports its end */
+};
+
+enum demo_health {
+	DEMO_HEALTHY = 0,
+	DEMO_REPAIRING, /* it was set up anew after an error, and has not settled yet */
+	DEMO_BROKEN, /* it could not be repaired, so nothing happens any more */
+};
+
 struct demo {
 	struct io *io;
 	struct demo_options options;
@@ -119,15 +133,13 @@ struct demo {
 	struct carry *carry; /* it is under way on the CIB */
 	demo_done_fn ordered;
 	void *ordered_user;
-	bool order_begun;
+	enum demo_step_stage order_stage;
 	bool fences; /* it fences a node: the event under way is its, up to the end of the script */
-	bool order_over; /* its end is to be told with the next tick */
 	struct error order_error; /* "" where it is done */
 
 	demo_done_fn done; /* of demo_start(), until the cluster is up */
 	void *done_user;
-	bool broken; /* it could not be repaired: nothing happens any more */
-	bool repairing; /* it was set up anew and has not settled yet */
+	enum demo_health health;
 	unsigned reports_due; /* in this many writes of the other files */
 	bool write_failed; /* which was said */
 };
