@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "collectors/collector.h"
@@ -99,8 +100,8 @@ static int usage_by_recency(const void *first, const void *second)
 	const struct usage_backend *a = first;
 	const struct usage_backend *b = second;
 	if (a->pass != b->pass)
-		return a->pass > b->pass ? -1 : 1;
-	return (a->seen_ms < b->seen_ms) - (a->seen_ms > b->seen_ms);
+		return order_of_unsigned(b->pass, a->pass);
+	return order_of(b->seen_ms, a->seen_ms);
 }
 
 /* Forgets the backends that were seen longest ago, but none that an HAProxy still lists. */

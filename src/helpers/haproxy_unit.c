@@ -12,6 +12,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hidden_args.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "helpers/haproxy_check.h"
 #include "helpers/owner.h"
@@ -79,7 +80,7 @@ static int haproxy_unit_by_use(const void *a, const void *b)
 	const struct haproxy_unit *x = a;
 	const struct haproxy_unit *y = b;
 	if (x->changed_ms != y->changed_ms)
-		return x->changed_ms > y->changed_ms ? -1 : 1;
+		return order_of(y->changed_ms, x->changed_ms);
 	if (x->is_enabled != y->is_enabled)
 		return y->is_enabled - x->is_enabled;
 	return (strcmp(x->name, "haproxy") == 0) - (strcmp(y->name, "haproxy") == 0);

@@ -38,6 +38,7 @@
 #include "base/bytes.h"
 #include "base/contents.h"
 #include "base/files/whole_file.h"
+#include "base/order.h"
 #include "base/program.h"
 #include "base/xml/node.h"
 #include "helpers/as_root.h"
@@ -129,12 +130,12 @@ static int holter_cib_compare_fencing(const void *a, const void *b)
 	bool x_ended = (*x)->state == st_done || (*x)->state == st_failed;
 	bool y_ended = (*y)->state == st_done || (*y)->state == st_failed;
 	if (x_ended != y_ended)
-		return x_ended ? 1 : -1;
+		return order_of(x_ended, y_ended);
 	if ((*x)->completed != (*y)->completed)
-		return (*x)->completed > (*y)->completed ? -1 : 1;
+		return order_of((*y)->completed, (*x)->completed);
 #ifdef HAVE_STONITH_HISTORY_T_COMPLETED_NSEC
 	if ((*x)->completed_nsec != (*y)->completed_nsec)
-		return (*x)->completed_nsec > (*y)->completed_nsec ? -1 : 1;
+		return order_of((*y)->completed_nsec, (*x)->completed_nsec);
 #endif
 	return 0;
 }
@@ -416,7 +417,7 @@ static int holter_cib_compare_versions(const xmlNode *a, const xmlNode *b)
 		gint64 difference = (x == NULL ? 0 : g_ascii_strtoll(x, NULL, 10)) -
 				    (y == NULL ? 0 : g_ascii_strtoll(y, NULL, 10));
 		if (difference != 0)
-			return difference < 0 ? -1 : 1;
+			return order_of(difference, 0);
 	}
 	return 0;
 }

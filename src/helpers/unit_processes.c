@@ -69,8 +69,7 @@ static void unit_processes_read(char *pids, struct arena *arena, struct vec *out
 		    unit_processes_read_one(pid, arena, &process))
 			VEC_PUSH(out, struct unit_process, process);
 	}
-	if (out->count > 0)
-		qsort(out->items, out->count, sizeof(struct unit_process), unit_processes_compare);
+	vec_sort(out, sizeof(struct unit_process), unit_processes_compare);
 }
 
 static const struct unit_process *unit_processes_find(const struct vec *all, int64_t pid)

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -46,9 +47,9 @@ static int clients_compare_peers(const void *left, const void *right)
 {
 	const struct clients_peer *a = left, *b = right;
 	if (a->sessions != b->sessions)
-		return a->sessions > b->sessions ? -1 : 1;
+		return order_of(b->sessions, a->sessions);
 	if (a->oldest_ms != b->oldest_ms)
-		return a->oldest_ms > b->oldest_ms ? -1 : 1;
+		return order_of(b->oldest_ms, a->oldest_ms);
 	return strcmp(a->client, b->client);
 }
 
@@ -82,11 +83,11 @@ static int clients_compare_failures(const void *left, const void *right)
 {
 	const struct clients_failure *a = left, *b = right;
 	if (clients_is_own_fault(a) != clients_is_own_fault(b))
-		return clients_is_own_fault(a) ? 1 : -1;
+		return order_of(clients_is_own_fault(a), clients_is_own_fault(b));
 	if (a->count != b->count)
-		return a->count > b->count ? -1 : 1;
+		return order_of(b->count, a->count);
 	if (a->last_ms != b->last_ms)
-		return a->last_ms > b->last_ms ? -1 : 1;
+		return order_of(b->last_ms, a->last_ms);
 	return strcmp(a->request, b->request);
 }
 

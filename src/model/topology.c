@@ -10,6 +10,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/order.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cib.h"
@@ -76,7 +77,7 @@ static int topology_compare(const void *left, const void *right)
 	if (order != 0)
 		return order;
 	if (a->index != b->index)
-		return a->index < b->index ? -1 : 1;
+		return order_of(a->index, b->index);
 	return (a > b) - (a < b);
 }
 

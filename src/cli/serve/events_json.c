@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "model/severity.h"
@@ -109,8 +110,8 @@ static int events_json_by_time(const void *a, const void *b)
 	const struct entry *x = a;
 	const struct entry *y = b;
 	if (x->event->wall_ms != y->event->wall_ms)
-		return x->event->wall_ms < y->event->wall_ms ? -1 : 1;
-	return x->number < y->number ? -1 : 1;
+		return order_of(x->event->wall_ms, y->event->wall_ms);
+	return order_of_unsigned(x->number, y->number);
 }
 
 static size_t events_json_count_implied(const struct world_cluster *wc)

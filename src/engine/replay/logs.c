@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/lines.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/vec.h"
 #include "history/archives/saved_history.h"
 #include "history/timeline/log_clock.h"
@@ -77,8 +78,8 @@ static int replay_logs_by_time(const void *a, const void *b)
 	const struct logs_line *x = a;
 	const struct logs_line *y = b;
 	if (x->at_ms != y->at_ms)
-		return x->at_ms < y->at_ms ? -1 : 1;
-	return (x->begin > y->begin) - (x->begin < y->begin);
+		return order_of(x->at_ms, y->at_ms);
+	return order_of_unsigned(x->begin, y->begin);
 }
 
 void replay_logs_free(struct replay_logs *logs)

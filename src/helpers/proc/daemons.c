@@ -21,6 +21,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/files/same_file.h"
+#include "base/order.h"
 #include "base/process_stat.h"
 #include "base/text.h"
 #include "helpers/proc/output_read.h"
@@ -206,7 +207,7 @@ static int daemons_by_start(const void *a, const void *b)
 	const struct daemon_process *y = b;
 	/* Start times are exact to a tick. */
 	if (llabs(x->started_ms - y->started_ms) > 5)
-		return x->started_ms < y->started_ms ? -1 : 1;
+		return order_of(x->started_ms, y->started_ms);
 	return x->pid - y->pid;
 }
 

@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "history/archives/archive.h"
@@ -37,10 +38,10 @@ static int saved_history_compare_times(const void *a, const void *b)
 	const struct saved_document *x = a;
 	const struct saved_document *y = b;
 	if (x->at_ms != y->at_ms)
-		return x->at_ms < y->at_ms ? -1 : 1;
+		return order_of(x->at_ms, y->at_ms);
 	if (x->version != y->version)
-		return x->version < y->version ? -1 : 1;
-	return (x->number > y->number) - (x->number < y->number);
+		return order_of(x->version, y->version);
+	return order_of_unsigned(x->number, y->number);
 }
 
 /* A status as text says less than XML or a CIB, so it counts only if there is no other state. */
@@ -166,7 +167,7 @@ static int saved_history_compare_beginnings(const void *a, const void *b)
 {
 	const struct saved_silence *x = a;
 	const struct saved_silence *y = b;
-	return (x->from_ms > y->from_ms) - (x->from_ms < y->from_ms);
+	return order_of(x->from_ms, y->from_ms);
 }
 
 /* No file of a sosreport is newer than the report. With the time of a copy, its logs would get another year than its scheduler inputs. */

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/map.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -66,8 +67,8 @@ static int drop_by_time(const void *a, const void *b)
 	const struct timeline_event *x = a;
 	const struct timeline_event *y = b;
 	if (x->at_ms != y->at_ms)
-		return x->at_ms < y->at_ms ? -1 : 1;
-	return (x->kind > y->kind) - (x->kind < y->kind);
+		return order_of(x->at_ms, y->at_ms);
+	return order_of(x->kind, y->kind);
 }
 
 static const char *drop_key(const struct sieve *sieve, enum entity entity,

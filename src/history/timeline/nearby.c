@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "history/timeline/log_meaning.h"
 
@@ -74,8 +75,8 @@ static int nearby_compare(const void *pa, const void *pb)
 	const struct nearby_line *a = pa;
 	const struct nearby_line *b = pb;
 	if (a->at_ms != b->at_ms)
-		return a->at_ms < b->at_ms ? -1 : 1;
-	return (a->order > b->order) - (a->order < b->order);
+		return order_of(a->at_ms, b->at_ms);
+	return order_of_unsigned(a->order, b->order);
 }
 
 void nearby_sort(struct nearby *nearby)

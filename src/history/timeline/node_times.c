@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/order.h"
 #include "history/timeline/sorted.h"
 
 void node_times_add(struct vec *times, const char *node, int64_t at_ms, enum timeline_kind kind)
@@ -24,8 +25,8 @@ static int node_times_by_node_and_time(const void *pa, const void *pb)
 	if (node != 0)
 		return node;
 	if (a->at_ms != b->at_ms)
-		return a->at_ms < b->at_ms ? -1 : 1;
-	return (a->order > b->order) - (a->order < b->order);
+		return order_of(a->at_ms, b->at_ms);
+	return order_of_unsigned(a->order, b->order);
 }
 
 void node_times_sort(struct vec *times)

@@ -11,6 +11,7 @@
 
 #include "base/attr.h"
 #include "base/num.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/vec.h"
 #include "history/timeline/clue.h"
@@ -40,7 +41,7 @@ static int partition_by_time(const void *a, const void *b)
 	const struct moment *x = a;
 	const struct moment *y = b;
 	if (x->at_ms != y->at_ms)
-		return x->at_ms < y->at_ms ? -1 : 1;
+		return order_of(x->at_ms, y->at_ms);
 	return (x->event > y->event) - (x->event < y->event);
 }
 

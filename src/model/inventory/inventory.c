@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/schema.h"
 #include "base/slice.h"
@@ -307,10 +308,10 @@ static int inventory_by_value(const void *first, const void *second)
 	if (retired != 0)
 		return retired;
 	if (a->is_used != b->is_used)
-		return a->is_used ? -1 : 1;
+		return order_of(b->is_used, a->is_used);
 	/* By the hour, or present items would displace each other at each update. */
 	if (a->seen_ms / CLOCK_HOUR_MS != b->seen_ms / CLOCK_HOUR_MS)
-		return a->seen_ms > b->seen_ms ? -1 : 1;
+		return order_of(b->seen_ms, a->seen_ms);
 	return inventory_by_identity(a, b);
 }
 
@@ -323,7 +324,7 @@ static int inventory_by_backend_age(const void *first, const void *second)
 	if (backends != 0)
 		return backends;
 	if (a->seen_ms != b->seen_ms)
-		return a->seen_ms > b->seen_ms ? -1 : 1;
+		return order_of(b->seen_ms, a->seen_ms);
 	return inventory_by_identity(a, b);
 }
 

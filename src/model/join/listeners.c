@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/find_text.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/inventory/links.h"
@@ -191,7 +192,7 @@ static int listeners_by_port(const void *first, const void *second)
 	const struct link_listener *a = first;
 	const struct link_listener *b = second;
 	if (a->socket.at.port != b->socket.at.port)
-		return a->socket.at.port < b->socket.at.port ? -1 : 1;
+		return order_of(a->socket.at.port, b->socket.at.port);
 	return strcmp(text_or(inventory_daemon_name(a->owner->daemon), ""),
 		      text_or(inventory_daemon_name(b->owner->daemon), ""));
 }

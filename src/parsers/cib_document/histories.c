@@ -14,6 +14,7 @@
 #include "base/intern.h"
 #include "base/mem.h"
 #include "base/num.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "base/xml/node.h"
@@ -417,8 +418,8 @@ static int histories_by_position(const void *a, const void *b)
 	const struct arrival *x = a;
 	const struct arrival *y = b;
 	if (x->position != y->position)
-		return x->position < y->position ? -1 : 1;
-	return x->number < y->number ? -1 : 1;
+		return order_of_unsigned(x->position, y->position);
+	return order_of_unsigned(x->number, y->number);
 }
 
 /* Whether a change is for a history that was taken. The deletion of a whole history is also for the tree. */

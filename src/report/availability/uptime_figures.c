@@ -14,6 +14,7 @@
 
 #include "base/by_time.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
@@ -32,7 +33,9 @@ static int uptime_by_kind(const void *a, const void *b)
 {
 	const struct availability_entity *x = *(const struct availability_entity *const *)a;
 	const struct availability_entity *y = *(const struct availability_entity *const *)b;
-	return x->kind != y->kind ? (x->kind < y->kind ? -1 : 1) : strcmp(x->name, y->name);
+	if (x->kind != y->kind)
+		return order_of(x->kind, y->kind);
+	return strcmp(x->name, y->name);
 }
 
 static int uptime_by_time(const void *a, const void *b)
@@ -40,7 +43,7 @@ static int uptime_by_time(const void *a, const void *b)
 	const struct uptime_period *x = a;
 	const struct uptime_period *y = b;
 	if (x->from_ms != y->from_ms)
-		return x->from_ms < y->from_ms ? -1 : 1;
+		return order_of(x->from_ms, y->from_ms);
 	if (x->entity == NULL || y->entity == NULL)
 		return (x->entity != NULL) - (y->entity != NULL);
 	return uptime_by_kind(&x->entity, &y->entity);
@@ -282,7 +285,7 @@ static int uptime_by_availability(const void *a, const void *b)
 	const uint64_t y = uptime_rank(*(const struct availability_entity *const *)b);
 	if (x == y)
 		return uptime_by_kind(a, b);
-	return x < y ? -1 : 1;
+	return order_of_unsigned(x, y);
 }
 
 const struct availability_entity **uptime_list_services(const struct availability *availability,

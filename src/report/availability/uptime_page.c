@@ -11,6 +11,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "history/incident/incidents.h"
 #include "history/outages/availability.h"
@@ -357,9 +358,9 @@ static int uptime_page_by_impact(const void *a, const void *b)
 	const struct incident *x = *(const struct incident *const *)a;
 	const struct incident *y = *(const struct incident *const *)b;
 	if (uptime_page_downtime_ms(x) != uptime_page_downtime_ms(y))
-		return uptime_page_downtime_ms(x) > uptime_page_downtime_ms(y) ? -1 : 1;
+		return order_of(uptime_page_downtime_ms(y), uptime_page_downtime_ms(x));
 	if (x->shown != y->shown)
-		return x->shown > y->shown ? -1 : 1;
+		return order_of(y->shown, x->shown);
 	return uptime_page_by_time(a, b);
 }
 
