@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/io/io.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/text.h"
 #include "collectors/ask.h"
 #include "collectors/source.h"
@@ -80,14 +81,9 @@ struct look *look_begin(const struct look_options *options, const char *node,
 {
 	static const struct io_callbacks callbacks = { .done = look_done };
 	struct look *look = xcalloc(1, sizeof(*look));
-	size_t count = 0;
-	while (argv[count] != NULL)
-		count++;
 	look->options = *options;
 	look->arena = arena_new();
-	const char **words = arena_array(look->arena, count + 1, sizeof(*words));
-	for (size_t i = 0; i < count; i++)
-		words[i] = arena_strdup(look->arena, argv[i]);
+	const char *const *words = program_join_arguments(NULL, 0, argv, look->arena);
 	if (look_make_request(look, node, words, err))
 		look->job = io_start(options->io, &look->request, &callbacks, look, err);
 	if (look->job != NULL)

@@ -18,6 +18,8 @@
 #include "base/hash.h"
 #include "base/labels.h"
 #include "base/num.h"
+#include "base/percent.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/user.h"
 
@@ -65,14 +67,9 @@ static const char *targets_make_address(struct arena *arena, const char *scheme,
 	const char *port = colon != NULL && num_i64(colon + 1, 1, UINT16_MAX, &number)
 				   ? colon
 				   : target + strlen(target);
-	const char *more = target[0] == '[' && port[-1] == ']' ? "[:]" : ""; /* for IPv6 */
+	const bool is_ipv6 = target[0] == '[' && port[-1] == ']';
 	bytes_printf(&text, "%s://", scheme);
-	for (const char *c = target; c < port; c++) {
-		bool plain = (unsigned char)*c < 0x80 &&
-			     (isalnum((unsigned char)*c) || strchr("-._", *c) != NULL ||
-			      strchr(more, *c) != NULL);
-		bytes_printf(&text, plain ? "%c" : "%%%02X", (unsigned char)*c);
-	}
+	percent_append(&text, slice_between(target, port), is_ipv6 ? "-._[:]" : "-._");
 	bytes_printf(&text, "%s/", port);
 	return arena_take(arena, &text);
 }

@@ -9,8 +9,10 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/attr.h"
 #include "base/mem.h"
+#include "base/program.h"
 #include "base/shell.h"
 #include "base/text.h"
 #include "collectors/source.h"
@@ -50,21 +52,15 @@ bool jobs_run(struct console_actions *act, const struct world *world, const char
 	if (display_simulation(act->display) != NULL)
 		return error_set(err, "jobs need a live cluster");
 	struct arena *arena = arena_new();
-	size_t count = 0;
-	while (words[count] != NULL)
-		count++;
-	const char **first = arena_array(arena, count + 3, sizeof(*first));
-	first[0] = "holter";
-	first[1] = "job";
-	first[2] = "--enter-ends";
-	for (size_t i = 0; i < count; i++)
-		first[i + 3] = words[i];
+	static const char *const command[] = { "holter", "job", "--enter-ends" };
+	const char *const *first =
+		program_join_arguments(command, ARRAY_SIZE(command), words, arena);
 	const struct cluster_settings *cluster =
 		fleet_settings(display_fleet(act->display), world->current);
-	bool ok = display_lend(
-		act->display,
-		settings_pass_on(act->settings, FOR_JOB, cluster->config, first, count + 3, arena),
-		node_hosts_list_logins(cluster, arena), jobs_on_ended, act, err);
+	bool ok = display_lend(act->display,
+			       settings_pass_on(act->settings, FOR_JOB, cluster->config, first,
+						argv_count(first), arena),
+			       node_hosts_list_logins(cluster, arena), jobs_on_ended, act, err);
 	arena_free(arena);
 	return ok;
 }

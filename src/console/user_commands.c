@@ -6,6 +6,7 @@
 #include "console/user_commands.h"
 
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/clock.h"
 #include "config/own_command.h"
 #include "console/action_dialog.h"
@@ -39,9 +40,7 @@ static const char *const *user_command_argv(const struct own_command *command,
 					    const struct subject *subject, struct arena *arena,
 					    struct error *err)
 {
-	size_t count = 0;
-	while (command->argv[count] != NULL)
-		count++;
+	const size_t count = argv_count(command->argv);
 	const char **words = arena_array(arena, count + 1, sizeof(*words));
 	const struct placeholder_values values = placeholder_values(cluster, subject, arena);
 	for (size_t i = 0; i < count; i++) {

@@ -44,9 +44,7 @@ bool haproxy_json_detect(const char *text, size_t len)
 
 static const char *haproxy_json_skip(const char *at, const char *end, const char *set)
 {
-	while (at < end && *at != '\0' && strchr(set, *at) != NULL)
-		at++;
-	return at;
+	return slice_trim_left(slice_between(at, end), set).s;
 }
 
 static bool haproxy_json_add_field(struct json_table *table, const json_t *field, struct bytes *out,

@@ -6,15 +6,16 @@
 #include "report/html.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
+#include "base/percent.h"
 #include "base/secret.h"
 #include "base/short_names.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* Each rule has its own colours, since many mail programs do not support CSS variables. Paper is always light. */
@@ -410,12 +411,6 @@ void html_mark(FILE *out, enum mark mark)
 const char *html_url_encode(const char *text, struct arena *arena)
 {
 	struct bytes word = { 0 };
-	for (const char *p = text; *p != '\0'; p++) {
-		const unsigned char byte = (unsigned char)*p;
-		if (byte < 0x80 && (isalnum(byte) || byte == '-' || byte == '_'))
-			bytes_append(&word, p, 1);
-		else
-			bytes_printf(&word, "%%%02X", byte);
-	}
+	percent_append(&word, slice_of(text), "-_");
 	return arena_take(arena, &word);
 }

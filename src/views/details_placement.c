@@ -449,11 +449,9 @@ static void details_placement_add_running(struct details *d, size_t index, size_
 void details_placement_answers(struct details *d, size_t index)
 {
 	const struct cluster_resource *r = &d->cluster->resources[index];
-	size_t unit = index;
+	const size_t unit = pacemaker_top(d->cluster->pacemaker, index);
 	if (!details_answer_begin(d))
 		return;
-	while (d->cluster->resources[unit].pcmk->parent >= 0)
-		unit = (size_t)d->cluster->resources[unit].pcmk->parent;
 	if (cib_is_fencing(r->cib))
 		details_placement_add_targets(d, r->cib);
 	if (!details_placement_add_inactive(d, index, unit))

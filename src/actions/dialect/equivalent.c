@@ -5,10 +5,11 @@
 
 #include "actions/dialect/equivalent.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "actions/dialect/shells.h"
+#include "base/argv.h"
+#include "base/ascii.h"
 #include "base/secret.h"
 #include "base/shell.h"
 #include "base/text.h"
@@ -21,7 +22,7 @@ static bool equivalent_is_plain(const char *name)
 		return true;
 	if (name[0] == '\0' || name[0] == '-')
 		return false;
-	while (isalnum((unsigned char)*name) || (*name != '\0' && strchr("_.-", *name) != NULL))
+	while (ascii_is_name(*name))
 		name++;
 	return *name == '\0';
 }
@@ -99,10 +100,8 @@ const char *equivalent_line(const struct equivalents *in, const struct plan *pla
 		if (!equivalent_is_pastable(step))
 			return NULL;
 		const struct step shown = equivalent_step(in, step, plan->arena);
-		size_t count = 0;
-		while (shown.argv[count] != NULL)
-			count++;
-		const char *command = shell_command(plan->arena, shown.argv, count);
+		const char *command =
+			shell_command(plan->arena, shown.argv, argv_count(shown.argv));
 		if (command == NULL)
 			return NULL;
 		any = any || shown.argv != step->argv;

@@ -12,6 +12,7 @@
 #include "actions/jobs/conditions.h"
 #include "actions/jobs/list.h"
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/attr.h"
 #include "base/hash.h"
 #include "base/shell.h"
@@ -143,21 +144,13 @@ void job_begin_round(const struct job *job, const struct cluster *cluster,
 		job->begin_round[i](cluster, values);
 }
 
-size_t job_count_words(const char *const *words)
-{
-	size_t count = 0;
-	while (words[count] != NULL)
-		count++;
-	return count;
-}
-
 const char *const *job_argv(const struct job_stage *stage, const struct job_values *values,
 			    struct arena *arena, struct error *err)
 {
 	const char *const *words = shell_split(stage->words, arena, err);
 	if (words == NULL || values == NULL)
 		return words;
-	size_t count = job_count_words(words);
+	size_t count = argv_count(words);
 	const char **filled = arena_array(arena, count + 1, sizeof(*filled));
 	for (size_t i = 0; i < count; i++) {
 		filled[i] = job_values_fill(words[i], values, arena, err);
@@ -173,7 +166,7 @@ bool job_command(const struct job_stage *stage, const struct job_values *values,
 	const char *const *words = job_argv(stage, values, arena, err);
 	const struct command *command = words == NULL ? NULL : command_find(words[0], err);
 	return command != NULL &&
-	       command_read(command, words + 1, job_count_words(words + 1), input, err);
+	       command_read(command, words + 1, argv_count(words + 1), input, err);
 }
 
 bool job_confirms_fencing(const struct job *job, struct arena *arena)

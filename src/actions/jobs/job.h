@@ -120,7 +120,6 @@ void job_begin_round(const struct job *job, const struct cluster *cluster,
 /* Splits the words of a DO or RUN, and fills in `values` unless NULL. NULL-terminated, in the arena. NULL with `err`. */
 const char *const *job_argv(const struct job_stage *stage, const struct job_values *values,
 			    struct arena *arena, struct error *err);
-size_t job_count_words(const char *const *words);
 
 /* Reads the words of a DO as an operator command. */
 bool job_command(const struct job_stage *stage, const struct job_values *values,

@@ -19,6 +19,7 @@
 #include "actions/run.h"
 #include "actions/task.h"
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -156,8 +157,7 @@ static const char *runner_with_login(struct job_run *run, const struct job_stage
 	if (logins_need_sudo(logins, node, LOGIN_CHANGES, "sh"))
 		command = arena_printf(run->arena, "sudo %s", command);
 	const char *const *words = shell_split(command, run->arena, NULL);
-	return words == NULL ? NULL
-			     : shell_command_on(run->arena, host, words, job_count_words(words));
+	return words == NULL ? NULL : shell_command_on(run->arena, host, words, argv_count(words));
 }
 
 static void runner_work_ask(struct job_run *run)

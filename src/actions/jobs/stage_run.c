@@ -11,6 +11,7 @@
 #include "actions/commands/plan.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/program.h"
 #include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
@@ -42,14 +43,7 @@ static const char *const *stage_run_with_sudo(struct job_run *run, const char *n
 	if (!tool_has(argv[0], TOOL_PACEMAKER) ||
 	    !logins_need_sudo(logins, node, LOGIN_CHANGES, argv[0]))
 		return argv;
-	size_t count = 0;
-	while (argv[count] != NULL)
-		count++;
-	const char **longer = arena_array(run->arena, count + 3, sizeof(*longer));
-	longer[0] = "sudo";
-	longer[1] = "-n";
-	memcpy(longer + 2, argv, (count + 1) * sizeof(*longer));
-	return longer;
+	return program_join_arguments((const char *const[]){ "sudo", "-n" }, 2, argv, run->arena);
 }
 
 static void stage_run_begin_program(struct job_run *run, const char *node)

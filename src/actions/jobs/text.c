@@ -13,6 +13,7 @@
 #include "actions/jobs/order_next.h"
 #include "actions/jobs/state.h"
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/host.h"
@@ -62,7 +63,7 @@ static const char *job_text_program(const struct job_stage *stage, const struct 
 	struct job_values values = job_text_values(state, arena);
 	const char *const *words = job_argv(stage, &values, arena, NULL);
 	job_values_done(&values);
-	return words == NULL ? NULL : shell_command(arena, words, job_count_words(words));
+	return words == NULL ? NULL : shell_command(arena, words, argv_count(words));
 }
 
 /* A site's command line can have a password as a short option, which the check of all output does not recognize. */

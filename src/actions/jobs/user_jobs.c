@@ -12,6 +12,7 @@
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/num.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "config/settings.h"
 
@@ -37,9 +38,7 @@ static const struct {
 static const char *user_jobs_trim(char *text)
 {
 	text += strspn(text, " ");
-	size_t len = strlen(text);
-	while (len > 0 && text[len - 1] == ' ')
-		text[--len] = '\0';
+	text[slice_trim_right(slice_of(text), " ").len] = '\0';
 	return text;
 }
 

@@ -5,9 +5,9 @@
 
 #include "base/files/decode_steps.h"
 
-#include <ctype.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/num.h"
 #include "base/slice.h"
 #include "base/text.h"
@@ -20,10 +20,7 @@
 
 static size_t line_prefixes_count_blanks(const char *s, size_t len)
 {
-	size_t n = 0;
-	while (n < len && (s[n] == ' ' || s[n] == '\t'))
-		n++;
-	return n;
+	return len - slice_trim_left((struct slice){ s, len }, " \t").len;
 }
 
 /* Length of this number in front of a line, "     1\t", "1:"; 0: the line has another one, or none. */
@@ -44,8 +41,7 @@ static size_t line_prefixes_word_len(const char *line, size_t len)
 {
 	static const char frame[] = "│";
 	size_t name = 0;
-	while (name < len && (isalnum((unsigned char)line[name]) ||
-			      (line[name] != '\0' && strchr("._-", line[name]) != NULL)))
+	while (name < len && ascii_is_name(line[name]))
 		name++;
 	size_t n = name + line_prefixes_count_blanks(line + name, len - name);
 	if (name > 0 && name + 1 < len && line[name] == ':' && line[name + 1] == ' ')

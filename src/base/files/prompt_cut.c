@@ -5,9 +5,9 @@
 
 #include "base/files/decode_steps.h"
 
-#include <ctype.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/lines.h"
 #include "base/text.h"
 
@@ -26,8 +26,7 @@ static bool prompt_begins(const char *s, size_t len, const char *words)
 static size_t prompt_name_len(const char *s, size_t len)
 {
 	size_t n = 0;
-	while (n < len &&
-	       (isalnum((unsigned char)s[n]) || s[n] == '-' || s[n] == '_' || s[n] == '.'))
+	while (n < len && ascii_is_name(s[n]))
 		n++;
 	return n;
 }

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/attr.h"
 #include "base/io/password_loan.h"
 #include "base/mem.h"
@@ -112,9 +113,7 @@ struct lent *run_in_terminal_begin(qb_loop_t *loop, const char *const *argv,
 	struct lent *lent = xcalloc(1, sizeof(*lent));
 	*lent = (struct lent){ .loop = loop, .words_fd = fds[0], .ended = ended, .user = user };
 	struct arena *arena = arena_new();
-	size_t count = 0;
-	while (argv[count] != NULL)
-		count++;
+	const size_t count = argv_count(argv);
 	char **words = arena_array(arena, count + 1, sizeof(*words));
 	for (size_t i = 0; i < count; i++)
 		words[i] = arena_strdup(arena, argv[i]);

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <sys/param.h>
 
+#include "base/argv.h"
 #include "base/attr.h"
 #include "base/clock.h"
 #include "base/same.h"
@@ -236,9 +237,7 @@ static struct problem *haproxy_process_add(struct rule_context *ctx, const char 
 					   .is_effect = fault->verb != VERB_COLON,
 					   .why = fault->why };
 	p->evidence = rules_words(ctx, "HAProxy on ", name, ": ", evidence);
-	size_t words = 0;
-	while (fault->look[words] != NULL)
-		words++;
+	const size_t words = argv_count(fault->look);
 	if (words > 0)
 		p->advice.first = proxy_views_look(ctx, name, fault->look, words);
 	p->advice.then = rules_manual_step(ctx, fault->step);

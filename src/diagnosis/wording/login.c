@@ -7,7 +7,6 @@
 
 #include "base/arena.h"
 #include "base/host.h"
-#include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/wording/sentence.h"
@@ -56,11 +55,8 @@ static bool login_has_vip(const struct path *path, size_t source)
 /* `items` has room for one more. */
 static void login_add_name(const char **items, size_t *count, const char *name)
 {
-	for (size_t i = 0; i < *count; i++) {
-		if (same_text(items[i], name))
-			return;
-	}
-	items[(*count)++] = name;
+	if (!text_is_among(items, *count, name))
+		items[(*count)++] = name;
 }
 
 static void login_put_text(struct login_gap *gap, const struct problems *problems,

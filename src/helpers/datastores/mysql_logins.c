@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/attr.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "helpers/datastores/target.h"
@@ -65,8 +66,7 @@ static const char **mysql_logins_find_member(struct mysql_login *login, const ch
 
 static char *mysql_logins_trim(char *text)
 {
-	for (size_t len = strlen(text); len > 0 && strchr(BLANKS, text[len - 1]) != NULL; len--)
-		text[len - 1] = '\0';
+	text[slice_trim_right(slice_of(text), BLANKS).len] = '\0';
 	return text + strspn(text, BLANKS);
 }
 

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/argv.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/text.h"
@@ -76,9 +77,7 @@ static bool output_start(struct output_job *job, const char *const *argv, bool w
 {
 	int fd;
 	*job = (struct output_job){ .pid = 0 };
-	size_t count = 1;
-	while (argv[count] != NULL)
-		count++;
+	const size_t count = argv_count(argv);
 	/* exec(3) takes words that are not constant, but does not change them. */
 	char **words = xcalloc(count + 1, sizeof(*words));
 	memcpy(words, argv, count * sizeof(*words));

@@ -5,7 +5,6 @@
 
 #include "model/units/log_search.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -14,7 +13,9 @@
 #include "base/bytes.h"
 #include "base/fields.h"
 #include "base/num.h"
+#include "base/percent.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/units/unit_name.h"
@@ -279,11 +280,7 @@ const char *log_search_encode(struct names words, struct arena *arena)
 	struct bytes text = { 0 };
 	for (size_t i = 0; i < words.count; i++) {
 		bytes_append_string(&text, i == 0 ? "" : ",");
-		for (const char *c = words.items[i]; *c != '\0'; c++) {
-			const bool is_plain =
-				(isascii(*c) && isalnum(*c)) || strchr("-_./=", *c) != NULL;
-			bytes_printf(&text, is_plain ? "%c" : "%%%02X", (unsigned char)*c);
-		}
+		percent_append(&text, slice_of(words.items[i]), "-_./=");
 	}
 	return arena_take(arena, &text);
 }

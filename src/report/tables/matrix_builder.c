@@ -101,7 +101,5 @@ uint8_t matrix_urgency(enum mark own, enum mark worst_cell)
 
 size_t matrix_top_resource(const struct cluster *cluster, size_t resource)
 {
-	while (cluster->resources[resource].pcmk->parent >= 0)
-		resource = (size_t)cluster->resources[resource].pcmk->parent;
-	return resource;
+	return pacemaker_top(cluster->pacemaker, resource);
 }
