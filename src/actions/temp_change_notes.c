@@ -30,6 +30,9 @@
 /* A server stands out if it has this many times the errors, delay or sessions of each of its peers. */
 #define STANDS_OUT 4
 
+/* A faster peer counts as this slow, so that 20ms beside 5ms does not stand out. */
+#define USUAL_DELAY_MS 250
+
 enum note_kind {
 	NOTE_BEGINS,
 	NOTE_ENDS, /* it is taken back, or done on purpose */
@@ -62,10 +65,10 @@ static bool temp_change_notes_is_reported(const struct problems *problems, const
 {
 	for (size_t i = 0; problems != NULL && i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
+		if (p->severity < SEVERITY_WARNING || p->over)
+			continue;
 		const struct entity *entity;
-		for (size_t k = 0; p->severity >= SEVERITY_WARNING && !p->over &&
-				   (entity = problem_entity(p, k)) != NULL;
-		     k++) {
+		for (size_t k = 0; (entity = problem_entity(p, k)) != NULL; k++) {
 			if (subject_thing_is(entity, ENTITY_SERVER, server))
 				return true;
 		}
@@ -84,8 +87,9 @@ static bool temp_change_notes_stands_out(const struct cluster *c,
 {
 	const struct hap_row *row = server->row;
 	int64_t errors = 1;
-	int64_t delay_ms = 250;
+	int64_t delay_ms = USUAL_DELAY_MS;
 	int64_t sessions = 1;
+	/* `service` counts from 1; 0 is a server without a backend row. */
 	if (server->service == 0)
 		return false;
 	const struct cluster_service *s = &c->services[server->service - 1];

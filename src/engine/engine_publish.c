@@ -58,6 +58,7 @@ void engine_joined(void *user, const struct cluster *cluster, bool differs)
 	FOLLOW_UPS_CALL(engine, joined, f->asked, cluster);
 	recall_causes(engine->recall, engine_pacemaker(engine));
 	engine_notify(engine, differs || engine->has_news);
+	/* If a newer snapshot came during the join, its news is still to be passed on. */
 	if (joiner_seq(engine->joiner) == engine->snapshot->data_seq)
 		engine->has_news = false;
 }
@@ -119,8 +120,10 @@ void engine_publish(struct engine *engine)
 	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	const bool is_rejudged = engine_follow_diagnosis(engine);
-	bool same = !is_rejudged && engine->snapshot != NULL &&
-		    snapshot_same_data(engine->snapshot, snapshot);
+	/* `seq` counts all snapshots, and `data_seq` is the last one whose data was new. Only new data
+ * is joined again. It is also news unless only counters have changed that nobody looks at. */
+	const bool same = !is_rejudged && engine->snapshot != NULL &&
+			  snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;
 	engine->has_news =
 		engine->has_news || is_rejudged || (!same && engine_is_news(engine, snapshot));

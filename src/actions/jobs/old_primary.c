@@ -124,9 +124,14 @@ void old_primary_set_values(const struct cluster *cluster, struct job_values *va
 {
 	struct error err;
 	const char *node = job_value(values, JOB_NODE);
-	const char *known = job_value(values, node == NULL ? JOB_TODO : "boot");
+	const bool has_rounds = job_value(values, JOB_TODO) != NULL;
+	/* The stages run scripts on the node, and a login shows by the boot ID that it has read. Without a
+ * node, the job is only being described. */
+	const bool has_login = job_value(values, "boot") != NULL;
+	const bool applies = node == NULL ? has_rounds : has_login;
+
 	job_value_set(values, OLD_PRIMARIES, NULL);
-	for (size_t i = 0; known != NULL && i < cluster->application_count; i++) {
+	for (size_t i = 0; applies && i < cluster->application_count; i++) {
 		const struct application *a = &cluster->applications[i];
 		/* An application without copies has no address of a primary (master_ip). */
 		if (!old_primary_is_led(a, node) ||

@@ -41,19 +41,24 @@ static const struct application *takeover_find(const struct cluster *cluster, co
 void takeover_set_values(const struct cluster *cluster, struct job_values *values)
 {
 	static const char *const names[] = { TAKEOVER, "takes", "register", "asynchronous" };
-	const char *node = job_value(values, JOB_NODE);
-	const struct application_node *leader;
-	const struct application *a = takeover_find(cluster, node, &leader);
+	/* A stage whose value is unset is skipped. */
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		job_value_set(values, names[i], NULL);
-	/* A job for one resource has no nodes. */
-	if (a == NULL || (node == NULL && job_value(values, JOB_TODO) == NULL))
+
+	/* This is called once to describe the job, and then at the start of each node's round. */
+	const char *node = job_value(values, JOB_NODE);
+	const bool is_description = node == NULL;
+	const bool is_for_one_resource = is_description && job_value(values, JOB_TODO) == NULL;
+	const struct application_node *primary;
+	const struct application *hana = takeover_find(cluster, node, &primary);
+	if (hana == NULL || is_for_one_resource)
 		return;
-	job_value_set(values, TAKEOVER, cluster->resources[a->unit].pcmk->id);
-	job_value_set(values, "takes", node == NULL ? "the other site" : leader->successor);
-	job_value_add(values, JOB_FIXES, a->resource);
+
+	job_value_set(values, TAKEOVER, cluster->resources[hana->unit].pcmk->id);
+	job_value_set(values, "takes", is_description ? "the other site" : primary->successor);
+	job_value_add(values, JOB_FIXES, hana->resource);
 	job_value_set(values, "register",
-		      takeover_registration(leader->rejoin, leader->node, values->arena));
-	if (leader->rejoins_async)
+		      takeover_registration(primary->rejoin, primary->node, values->arena));
+	if (primary->rejoins_async)
 		job_value_set(values, "asynchronous", "yes");
 }

@@ -25,7 +25,8 @@ static bool gate_check(const struct request *request, struct error *err)
 	return host_check(name, strlen(name), err) && command_check(request, err);
 }
 
-/* The job's state is its gate for as long as it waits there. */
+/* While a job waits, its `state` is the gate, so that gate_stop() can withdraw it. The gate's
+ * decision sets that to NULL. */
 static void gate_start(struct io_job *job)
 {
 	struct io_gate *gate = job->request->gate;
@@ -52,6 +53,7 @@ void io_gate_pass(struct io_job *job, const char *host)
 {
 	job->state = NULL;
 	job->doing = NULL;
+	/* The caller's request names a node. From here on, the job uses a copy that names the host. */
 	job->passed = *job->request;
 	job->passed.host = NULL;
 	job->request = &job->passed;
@@ -64,6 +66,7 @@ void io_gate_pass(struct io_job *job, const char *host)
 		job->passed.host = job->passed_host;
 		job->passed_connection = ssh_connection(job->io, host);
 	}
+	/* The same job starts over as another kind, so it keeps its deadline and its callbacks. */
 	job->kind = job->passed.query != NULL ? &channel_kind : &sudo_kind;
 	job->kind->start(job);
 }

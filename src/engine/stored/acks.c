@@ -35,6 +35,7 @@ static void acks_withdraw_aliases(struct history *known, const struct ack_reques
 	const struct cluster_node *node = cluster_node_find(ack->cluster, ack->subject);
 	if (node == NULL || node->alias_count == 0)
 		return;
+	/* An acknowledgment that ends now withdraws the earlier one. */
 	const int64_t now_ms = clock_wall_ms();
 	history_acknowledge(known, ack->code, node->name, now_ms, ack->by, now_ms);
 	for (size_t i = 0; i < node->alias_count; i++)
