@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/clock.h"
 #include "base/map.h"
+#include "base/map_find.h"
 #include "base/mem.h"
 #include "base/order.h"
 #include "base/same.h"
@@ -54,8 +55,7 @@ struct usage_pass {
 
 static struct usage_backend *usage_find(const struct usage *usage, const char *name)
 {
-	const size_t at = map_get(&usage->names, name);
-	return at == MAP_NONE ? NULL : (struct usage_backend *)usage->backends.items + at;
+	return map_find(&usage->names, name, usage->backends.items, sizeof(struct usage_backend));
 }
 
 static struct usage_backend *usage_add(struct usage *usage, const char *name, struct demand demand,

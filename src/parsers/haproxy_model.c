@@ -11,6 +11,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/lines.h"
+#include "base/map_find.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -460,8 +461,7 @@ const struct haproxy_model *haproxy_model_of_text(const char *text, size_t len, 
 const struct haproxy_proxy *haproxy_model_find_backend(const struct haproxy_model *model,
 						       const char *name)
 {
-	const size_t at = map_get(&model->backends, name);
-	return at == MAP_NONE ? NULL : &model->proxies[at];
+	return MAP_FIND(&model->backends, name, model->proxies);
 }
 
 bool haproxy_model_lacks_ca(const struct haproxy_model *model, const struct haproxy_server *server)

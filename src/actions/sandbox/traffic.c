@@ -11,6 +11,7 @@
 
 #include "actions/sandbox/blind_spots.h"
 #include "actions/sandbox/traffic_model.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
 #include "diagnosis/wording/tcp_services.h"
@@ -464,8 +465,7 @@ static const struct interruption *traffic_find_needed(const struct judge *j, uin
 	const size_t at = map_get(&j->out.indexes, name);
 	if (at != MAP_NONE)
 		return &all[at];
-	const size_t direct = map_get(&j->direct, name);
-	return direct == MAP_NONE ? NULL : &j->out.direct[direct];
+	return MAP_FIND(&j->direct, name, j->out.direct);
 }
 
 /* Names a service that is seen to call an interrupted one. For a lasting outage, see

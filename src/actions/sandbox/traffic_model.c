@@ -9,6 +9,7 @@
 
 #include "actions/commands/plan.h"
 #include "actions/commands/servers.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/haproxy.h"
@@ -45,8 +46,7 @@ static const struct cluster_vip *traffic_model_find_vip(const struct cluster *c,
 	char key[ADDRESS_KEY_SIZE];
 	if (!names_host_key(server->texts[HAP_ADDR], key))
 		return NULL;
-	const size_t at = map_get(vips, key);
-	return at == MAP_NONE ? NULL : &c->vips[at];
+	return MAP_FIND(vips, key, c->vips);
 }
 
 /* A server at another address works if its host has a listener there. */
@@ -136,8 +136,7 @@ static struct modeled_server *traffic_model_find_server(const struct traffic_mod
 {
 	if (name == NULL)
 		return NULL;
-	const size_t row = map_get(servers, arena_printf(w->arena, "%s %s", instance, name));
-	return row == MAP_NONE ? NULL : &w->servers[row];
+	return MAP_FIND(servers, arena_printf(w->arena, "%s %s", instance, name), w->servers);
 }
 
 static void traffic_model_take_out(struct modeled_server *server, bool by_weight)
@@ -288,8 +287,7 @@ void traffic_model_connect(struct traffic_model *w)
 const struct network_proxy *traffic_model_find_conf(const struct modeled_haproxy *haproxy,
 						    const char *name)
 {
-	const size_t at = map_get(&haproxy->conf_names, name);
-	return at == MAP_NONE ? NULL : &haproxy->confs[at];
+	return MAP_FIND(&haproxy->conf_names, name, haproxy->confs);
 }
 
 bool traffic_model_closes(const struct traffic_model *w, const struct cluster_proxy *frontend)

@@ -4,6 +4,7 @@
 /* Adds Pacemaker's nodes, resources and VIPs to the service path. */
 
 #include "base/arena.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/path/builder.h"
@@ -237,8 +238,8 @@ resources_next_constraint(const struct path_builder *b, size_t resource,
 	const struct cluster *c = b->cluster;
 	if (constraint != NULL)
 		return constraint->next == 0 ? NULL : &c->hard_constraints[constraint->next - 1];
-	const size_t first = map_get(&c->hard_constraints_of, b->pacemaker->resources[resource].id);
-	return first == MAP_NONE ? NULL : &c->hard_constraints[first];
+	return MAP_FIND(&c->hard_constraints_of, b->pacemaker->resources[resource].id,
+			c->hard_constraints);
 }
 
 static void resources_link_constraints(struct path_builder *b, uint32_t hop, enum link_kind kind,

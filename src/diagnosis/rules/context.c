@@ -12,6 +12,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
@@ -33,8 +34,7 @@ void rules_concern_subject_of(struct rule_context *ctx, struct problem *p, size_
 
 struct problem *rules_added(struct rule_context *ctx, const char *subject)
 {
-	const size_t at = map_get(&ctx->run.subjects, subject);
-	return at == MAP_NONE ? NULL : &ctx->items[at];
+	return MAP_FIND(&ctx->run.subjects, subject, ctx->items);
 }
 
 void rules_skip(struct rule_context *ctx)

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/incidents/adopt.h"
@@ -77,10 +78,9 @@ static void restore_problems(struct rule_context *ctx, const struct diagnosis *d
 	ctx->items = arena_array(ctx->scratch, diagnosis->problems.count, sizeof(*ctx->items));
 	ctx->count = 0;
 	VEC_FOREACH (const struct diagnosed_problem, recorded, &diagnosis->problems) {
-		const size_t counterpart =
-			map_get(&counterparts, restore_key(ctx, &recorded->problem));
-		ctx->items[ctx->count++] = restore_problem(
-			ctx, recorded, counterpart == MAP_NONE ? NULL : &found->items[counterpart]);
+		const struct problem *counterpart =
+			MAP_FIND(&counterparts, restore_key(ctx, &recorded->problem), found->items);
+		ctx->items[ctx->count++] = restore_problem(ctx, recorded, counterpart);
 	}
 	map_done(&counterparts);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/wording/sentence.h"
@@ -31,8 +32,8 @@ static const char *replicas_guest_name(const char *id, struct arena *arena)
 
 static struct past_replica *replicas_get(const struct replicas *replicas, const char *part)
 {
-	const size_t i = map_get(&replicas->by_part, part);
-	return i == MAP_NONE ? NULL : (struct past_replica *)replicas->items.items + i;
+	return map_find(&replicas->by_part, part, replicas->items.items,
+			sizeof(struct past_replica));
 }
 
 static void replicas_note_container(struct replicas *replicas, const struct reported_operation *o)

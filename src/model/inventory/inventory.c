@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/map_find.h"
 #include "base/order.h"
 #include "base/same.h"
 #include "base/schema.h"
@@ -259,8 +260,8 @@ struct inventory_draft inventory_begin(const struct inventory *last, struct aren
 struct inventory_item *inventory_find(const struct inventory_draft *draft,
 				      const struct inventory_item *like)
 {
-	const size_t at = map_get(&draft->keys, inventory_key(like, draft->arena));
-	return at == MAP_NONE ? NULL : (struct inventory_item *)draft->items.items + at;
+	return map_find(&draft->keys, inventory_key(like, draft->arena), draft->items.items,
+			sizeof(struct inventory_item));
 }
 
 void inventory_put(struct inventory_draft *draft, const struct inventory_item *item)

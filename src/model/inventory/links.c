@@ -10,6 +10,7 @@
 
 #include "base/find_text.h"
 #include "base/host.h"
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -181,8 +182,7 @@ static const struct link_host *links_host_of_address(const struct cluster *clust
 {
 	if (address_key_is_local(key))
 		return links_host_of_instance(cluster, server->instance);
-	const size_t at = map_get(&cluster->links->addresses, key);
-	return at == MAP_NONE ? NULL : &cluster->links->hosts[at];
+	return MAP_FIND(&cluster->links->addresses, key, cluster->links->hosts);
 }
 
 static struct server_link links_observe_port(const struct cluster *cluster,

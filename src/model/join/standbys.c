@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/map_find.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -61,8 +62,8 @@ static bool standbys_any_declines(const struct cluster_join *join, const struct 
 static struct duplicates *standbys_find_duplicates(const struct standbys *all,
 						   const struct cluster_proxy *server)
 {
-	const size_t at = map_get(&all->addresses, server->row->texts[HAP_ADDR]);
-	return at == MAP_NONE ? NULL : (struct duplicates *)all->duplicates.items + at;
+	return map_find(&all->addresses, server->row->texts[HAP_ADDR], all->duplicates.items,
+			sizeof(struct duplicates));
 }
 
 static void standbys_index(struct standbys *all, const struct cluster_service *first,

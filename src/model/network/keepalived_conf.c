@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "base/map.h"
+#include "base/map_find.h"
 #include "base/num.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -119,8 +120,8 @@ static enum check_kind keepalived_find_kind(const char *const blocks[KIND_COUNT]
 static struct conf_check *keepalived_find_definition(const struct conf_reader *r,
 						     enum check_kind kind, const char *name)
 {
-	const size_t at = map_get(&r->defined, keepalived_conf_key(r, tracking_blocks[kind], name));
-	return at == MAP_NONE ? NULL : (struct conf_check *)r->definitions.items + at;
+	return map_find(&r->defined, keepalived_conf_key(r, tracking_blocks[kind], name),
+			r->definitions.items, sizeof(struct conf_check));
 }
 
 /* `what` is a keyword, a parameter or an include, and never a value, which may be a secret. */
@@ -404,8 +405,7 @@ static void keepalived_read_words(struct conf_reader *r, const char *at)
 
 static struct conf_owner *keepalived_find_group(const struct conf_reader *r, const char *instance)
 {
-	const size_t at = map_get(&r->memberships, instance);
-	return at == MAP_NONE ? NULL : (struct conf_owner *)r->groups.items + at;
+	return map_find(&r->memberships, instance, r->groups.items, sizeof(struct conf_owner));
 }
 
 /* Strict mode overrides "accept" in VRRP version 2. */
