@@ -18,6 +18,7 @@
 #include "diagnosis/wording/headline.h"
 #include "diagnosis/wording/observations.h"
 #include "model/node_names.h"
+#include "model/problem_root.h"
 #include "report/doc.h"
 #include "report/list.h"
 #include "report/markdown.h"
@@ -206,8 +207,7 @@ static const struct live_incident *summary_find_live(const struct world_cluster 
 		size_t at = table_find_subject(&problems_table, wc, subject);
 		if (at >= problems->count)
 			return NULL;
-		while (problems->items[at].cause != PROBLEM_NO_CAUSE)
-			at = problems->items[at].cause;
+		at = problem_root(problems->items, at);
 		return live_incident_of(problems, &problems->items[at]);
 	}
 	const struct live_incident *live = subject->kind == SUBJECT_INCIDENT

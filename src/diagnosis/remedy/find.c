@@ -16,6 +16,7 @@
 #include "diagnosis/remedy/inspection.h"
 #include "model/fencing.h"
 #include "model/inventory/former_primary.h"
+#include "model/problem_root.h"
 #include "model/reason.h"
 #include "model/units/stateful.h"
 
@@ -148,9 +149,7 @@ void remedy_find_end(struct remedy_finder *f, struct problem *problems, size_t c
 
 static size_t find_root(const struct remedy_finder *f, size_t problem)
 {
-	while (f->problems[problem].cause != PROBLEM_NO_CAUSE)
-		problem = f->problems[problem].cause;
-	return problem;
+	return problem_root(f->problems, problem);
 }
 
 /* Whether a node that starts behind a broken link cannot fence the others, since it has no quorum there. */

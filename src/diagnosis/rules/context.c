@@ -17,6 +17,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/history.h"
 #include "model/bundle.h"
+#include "model/problem_root.h"
 #include "model/units/log_step.h"
 #include "model/visibility.h"
 
@@ -74,9 +75,7 @@ unsigned rules_rank(const struct problem *problem, bool fails_clients)
 
 size_t rules_root(const struct rule_context *ctx, size_t problem)
 {
-	while (problem != PROBLEM_NO_CAUSE && ctx->items[problem].cause != PROBLEM_NO_CAUSE)
-		problem = ctx->items[problem].cause;
-	return problem;
+	return problem == PROBLEM_NO_CAUSE ? problem : problem_root(ctx->items, problem);
 }
 
 bool rules_has_code(const struct rule_context *ctx, size_t problem, enum problem_code code)

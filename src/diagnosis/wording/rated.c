@@ -12,6 +12,7 @@
 #include "base/map.h"
 #include "base/same.h"
 #include "model/live_incident.h"
+#include "model/problem_root.h"
 
 /* Whether only its services' levels give an incident its severity. */
 static bool rated_is_held(const struct problems *problems, const struct live_incident *it)
@@ -41,11 +42,8 @@ static size_t rated_find_bearer(const struct problems *problems, const struct li
 	if (it->lead != PROBLEM_NO_CAUSE && rated_is_same(&problems->items[it->lead], &it->cause))
 		return it->lead;
 	for (size_t i = 0; i < problems->count; i++) {
-		if (!rated_is_same(&problems->items[i], &it->cause))
-			continue;
-		while (problems->items[i].cause != PROBLEM_NO_CAUSE)
-			i = problems->items[i].cause;
-		return i;
+		if (rated_is_same(&problems->items[i], &it->cause))
+			return problem_root(problems->items, i);
 	}
 	return PROBLEM_NO_CAUSE;
 }

@@ -10,6 +10,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/problem.h"
+#include "model/problem_root.h"
 #include "report/tables/list.h"
 #include "report/tables/paths.h"
 #include "report/tables/service_status.h"
@@ -77,10 +78,9 @@ static void related_add_entity(const struct related_search *c, enum entity_kind 
 /* Adds the first cause of a problem, or the problem itself if it has none. */
 static void related_add_root(const struct related_search *c, size_t i)
 {
-	while (c->problems[i].cause != PROBLEM_NO_CAUSE)
-		i = c->problems[i].cause;
-	if (c->of[i] == RELATED_NONE)
-		c->of[i] = RELATED_CAUSE;
+	const size_t root = problem_root(c->problems, i);
+	if (c->of[root] == RELATED_NONE)
+		c->of[root] = RELATED_CAUSE;
 }
 
 static bool related_has_code(const struct problem *problem, const enum problem_code *codes)
