@@ -34,8 +34,7 @@ const char *review_includes_path(const char *word, struct arena *arena)
 {
 	char directory[PATH_MAX];
 	struct stat info;
-	const char *slash = strrchr(word, '/');
-	const char *base = slash == NULL ? word : slash + 1;
+	const char *base = basename(word);
 	if (strcmp(word, "-") == 0 || stat(word, &info) == -1 || !S_ISREG(info.st_mode) ||
 	    realpath(arena_printf(arena, "%.*s.", (int)(base - word), word), directory) == NULL)
 		return NULL;

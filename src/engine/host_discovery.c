@@ -233,8 +233,7 @@ static void host_discovery_add_source(void *user, const struct haproxy_here *fou
 	struct host_discovery_host *host = user;
 	struct arena *arena = host->discovery->arena;
 	const char *target = host_discovery_target(found->spec);
-	const char *slash = strrchr(target, '/');
-	const char *own = slash == NULL ? target : slash + 1;
+	const char *own = basename(target);
 	const char *name = host_name(host->name);
 	size_t index;
 	if (host->sources.count == SOCKETS_MAX)

@@ -28,8 +28,7 @@
 static bool haproxy_unit_names_haproxy(const struct names *words)
 {
 	for (size_t i = 0; i < words->count; i++) {
-		const char *slash = strrchr(words->items[i], '/');
-		if (strcmp(slash == NULL ? words->items[i] : slash + 1, "haproxy") == 0 &&
+		if (strcmp(basename(words->items[i]), "haproxy") == 0 &&
 		    strchr(words->items[i], ':') == NULL) /* which would be a volume */
 			return true;
 	}

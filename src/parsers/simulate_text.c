@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 
@@ -28,8 +29,7 @@ static char *simulate_text_cut(char *text, const char *separator)
 
 size_t simulate_text_node_length(const char *node)
 {
-	const char *container = strstr(node, " (resource: ");
-	return container == NULL ? strlen(node) : (size_t)(container - node);
+	return slice_before(slice_of(node), " (resource: ").len;
 }
 
 /* "Fence (reboot) n1 'peer is gone'", "Shutdown n1" */

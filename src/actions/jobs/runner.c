@@ -175,8 +175,8 @@ static void runner_work_ask(struct job_run *run)
 	}
 	const struct job_verdict verdict = stage_judge(run, stage->until);
 	if (!run->begun && run->at == AT_WORK && verdict.holds != TRI_TRUE)
-		stage_report(run, "Now %s%s%s", question.text, question.shows == NULL ? "" : ": ",
-			     text_or(question.shows, ""));
+		stage_report(run, "Now %s%s", question.text,
+			     arena_prefixed(run->arena, ": ", question.shows));
 	run->begun = true;
 	runner_apply_verdict(run, &verdict);
 }

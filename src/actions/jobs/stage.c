@@ -239,8 +239,8 @@ void stage_stop_late(struct job_run *run, const char *why)
 {
 	const struct job_stage *stage = stage_now(run);
 	const char *hint = stage_text(run, stage->late);
-	stage_stop(run, "%s after %s%s%s", why, CLOCK_DURATION(stage->limit_ms),
-		   hint == NULL ? "" : ": ", text_or(hint, ""));
+	stage_stop(run, "%s after %s%s", why, CLOCK_DURATION(stage->limit_ms),
+		   arena_prefixed(run->arena, ": ", hint));
 }
 
 void stage_go_on_late(struct job_run *run, const char *why)

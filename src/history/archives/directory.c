@@ -111,8 +111,7 @@ static bool directory_is_inside(const struct directory_state *state, const char 
 
 static const char *directory_file_name(const char *path)
 {
-	const char *slash = strrchr(path, '/');
-	return slash == NULL ? path : slash + 1;
+	return basename(path);
 }
 
 /* Adds an archive as if it were unpacked into a directory of its name: each host may have sent its

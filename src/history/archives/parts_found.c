@@ -178,8 +178,7 @@ static bool part_recognise_haproxy(const char *path, const char *name, struct pa
 
 bool part_recognise(const char *path, struct part *part)
 {
-	const char *slash = strrchr(path, '/');
-	const char *whole = slash == NULL ? path : slash + 1;
+	const char *whole = basename(path);
 	const char *name = whole;
 	for (size_t i = 0; i < ARRAY_SIZE(beside); i++) {
 		if (part_ends_with(name, beside[i]))

@@ -59,9 +59,9 @@ static void sample_read_change(struct sample *sample, const struct cluster *clus
 	if (pcmk_is_own_change(user, client) || same_text(client, "crm_attribute") ||
 	    cluster_is_agent(cluster, user, client))
 		return;
-	sample->summary.change = arena_printf(sample->arena, "%s changed the configuration%s%s",
+	sample->summary.change = arena_printf(sample->arena, "%s changed the configuration%s",
 					      text_or(user, "an unknown user"),
-					      client == NULL ? "" : " with ", text_or(client, ""));
+					      arena_prefixed(sample->arena, " with ", client));
 }
 
 static void sample_read_newest_failure(struct sample *sample, const struct pacemaker *pacemaker)

@@ -310,8 +310,7 @@ static bool terms_of_subject(const struct cluster *cluster, struct subject *subj
 	}
 	if (subject->kind != SUBJECT_RESOURCE)
 		return false;
-	char *id = strrchr(subject->key, '/');
-	id = id == NULL ? subject->key : id + 1;
+	char *id = basename(subject->key);
 	id[strcspn(id, "@#")] = '\0';
 	const size_t at = cluster_resource_first(cluster, id);
 	return at != CLUSTER_NONE && terms_of_resource(&cluster->resources[at], v);
