@@ -120,7 +120,6 @@ const char *recordings_find_or_default(const struct settings *settings, const st
 
 const char *recordings_link(const char *path, const char *name, struct arena *arena)
 {
-
 	const char *slash = strrchr(path, '/');
 	const char *link =
 		recordings_below(arena_strndup(arena, path, (size_t)(slash - path)), name, arena);
