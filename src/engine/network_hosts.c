@@ -14,6 +14,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/host.h"
 #include "base/mem.h"
 #include "base/same.h"
@@ -39,6 +40,7 @@ struct watched_host {
 	bool has_keepalived; /* known even if it cannot report */
 	const char *arguments; /* those that are its own */
 	struct section *shown; /* a reference; NULL: it has not reported */
+	uint64_t shown_hash; /* of that, without the counts of its logs */
 	bool is_overdue; /* its first report is */
 };
 
@@ -74,19 +76,25 @@ static struct section *network_hosts_current(const struct watched_host *host)
 	return silent ? NULL : section;
 }
 
-static void network_hosts_show(const struct network_hosts *all, struct watched_host *host,
+/* Returns whether more than the counts of its logs have changed. Like HAProxy's counters, those
+ * are no change of the site, and are not recorded. */
+static bool network_hosts_show(const struct network_hosts *all, struct watched_host *host,
 			       struct section *section)
 {
 	const struct document_hook *tap = &all->scheduler->polling.tap;
-	const struct network_facts *facts = section->data.network;
+	struct network_facts facts = *section->data.network;
+	struct bytes text = { 0 };
 	section_unref(host->shown);
 	host->shown = section_ref(section);
-	if (tap->document == NULL)
-		return;
-	struct bytes text = { 0 };
-	facts_write(facts, &text);
-	tap->document(tap->user, tap->cluster, &host->source, section, text.data, text.len);
+	facts.log_count = 0;
+	facts_write(&facts, &text);
+	const uint64_t hash = hash_bytes(text.data, text.len);
+	const bool has_changed = hash != host->shown_hash;
+	host->shown_hash = hash;
+	if (has_changed && tap->document != NULL)
+		tap->document(tap->user, tap->cluster, &host->source, section, text.data, text.len);
 	bytes_done(&text);
+	return has_changed;
 }
 
 static bool network_hosts_lacks_session(const struct watched_host *host)
@@ -158,8 +166,9 @@ static void network_hosts_update(struct watched_host *host)
 		section = all->silence;
 	if (section == NULL || section == host->shown)
 		return;
-	all->has_changed = all->has_changed || host->shown != NULL;
-	network_hosts_show(all, host, section);
+	const bool had_reported = host->shown != NULL;
+	if (network_hosts_show(all, host, section) && had_reported)
+		all->has_changed = true;
 	query_publish(all->scheduler);
 }
 

@@ -32,6 +32,15 @@ bool log_access_has_name(const char *path)
 	       same_text(strrchr(path, '_'), "_log");
 }
 
+bool log_access_is_of_clients(const char *path)
+{
+	for (const char *at = basename(path); *at != '\0'; at++) {
+		if (text_has_prefix_of("access|audit|auth.|slow|query|general", at))
+			return true;
+	}
+	return false;
+}
+
 /* Cuts off the number or date that a rotation has appended. */
 static const char *log_access_cut_rotation(char *path)
 {

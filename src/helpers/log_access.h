@@ -22,6 +22,9 @@ bool log_access_is_limited(void);
  * they are rotated. */
 bool log_access_has_name(const char *path);
 
+/* Whether it is named like a log of requests, statements or logins. */
+bool log_access_is_of_clients(const char *path);
+
 bool log_access_is_open(const char *path);
 
 /* The latest uncompressed file that a log was rotated to: "PATH.1" or "PATH-DATE". Or NULL. */

@@ -124,6 +124,7 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	datastore_watch_report(&w->datastores, arena, facts);
 	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->datastores);
 	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
+	log_watch_report(&w->logs, w->scan, arena, facts);
 	facts->keys.ports = w->key_ports.items;
 	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items.items;

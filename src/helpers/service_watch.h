@@ -15,6 +15,7 @@
 #include "helpers/disk_watch.h"
 #include "helpers/host_scan.h"
 #include "helpers/listener_watch.h"
+#include "helpers/log_watch.h"
 
 /* Set the first member, and zero the rest. */
 struct service_watch {
@@ -25,6 +26,7 @@ struct service_watch {
 	struct datastore_watch datastores;
 	int64_t datastores_searched_ms; /* inventory.searched_ms at that time */
 	struct disk_watch disks;
+	struct log_watch logs;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;

@@ -28,24 +28,12 @@
 /* A shorter name would begin those of other programs. */
 #define NAME_LEN_MIN 4
 
-/* Logs of requests, statements and logins, which are about clients. */
-#define CLIENT_LOGS "access|audit|auth.|slow|query|general"
-
 struct trait_logs {
 	struct arena *arena;
 	struct remote_mounts mounts;
 	int64_t from_ms;
 	struct service_args asked;
 };
-
-static bool trait_logs_is_of_clients(const char *path)
-{
-	for (const char *at = basename(path); *at != '\0'; at++) {
-		if (text_has_prefix_of(CLIENT_LOGS, at))
-			return true;
-	}
-	return false;
-}
 
 static bool trait_logs_is_local(const struct trait_logs *logs, const char *path)
 {
@@ -58,7 +46,7 @@ static void trait_logs_add_file(struct trait_logs *logs, const char *path)
 	struct service_args *asked = &logs->asked;
 	struct stat info;
 	if (asked->log_count < SERVICE_LOGS_MAX && log_access_has_name(path) &&
-	    !trait_logs_is_of_clients(path) &&
+	    !log_access_is_of_clients(path) &&
 	    !text_is_among(asked->logs, asked->log_count, path) &&
 	    trait_logs_is_local(logs, path) && log_access_is_open(path) &&
 	    lstat(path, &info) == 0 && S_ISREG(info.st_mode) &&

@@ -165,6 +165,7 @@ static struct declared_proxy declared_read_proxy(struct declared_reader *r,
 		.is_frontend = (from->kind & HAPROXY_FRONTEND) != 0,
 		.is_backend = (from->kind & HAPROXY_BACKEND) != 0,
 		.is_disabled = from->is_disabled,
+		.is_http = from->is_http,
 		.is_unpublished = from->settings[HAPROXY_UNPUBLISHED] != NULL,
 		.table = declared_read_table(r, from),
 	};

@@ -38,7 +38,7 @@ bool causes_wants_log(const struct problem *problem)
 		[PROBLEM_ANSWERS_MISSING] = true,       [PROBLEM_ANSWERS_SLOW] = true,
 		[PROBLEM_ANSWERS_STOPPED] = true,       [PROBLEM_CLIENT_ERRORS] = true,
 		[PROBLEM_CONNECTIONS_CLOSED] = true,    [PROBLEM_PROBE_FAILED] = true,
-		[PROBLEM_SERVERS_REFUSE] = true,
+		[PROBLEM_SERVERS_REFUSE] = true,        [PROBLEM_LOGGED_ERRORS] = true,
 	};
 	return is_logged[problem->id] && !problem->over && problem->severity >= SEVERITY_WARNING &&
 	       problem->about.proxy != NULL;
@@ -106,6 +106,40 @@ static bool reasons_triage_servers(const struct causes *causes, const struct pro
 		}
 	}
 	return count > 0;
+}
+
+/* The error that is counted for the most sessions. False if none is being logged now. */
+static bool reasons_triage_logged(const struct causes *causes, const struct problem *p,
+				  struct reason *out)
+{
+	const struct cluster *c = causes->cluster;
+	const char *line = NULL;
+	size_t worst = 0;
+	for (size_t i = 0; p->id == PROBLEM_LOGGED_ERRORS && i < c->service_count; i++) {
+		if (!same_text(c->services[i].backend, p->about.proxy))
+			continue;
+		SERVICE_FOREACH_SERVER (server, c, &c->services[i]) {
+			const struct network_log *log = network_find_log(c, server);
+			if (log == NULL || log->line == NULL ||
+			    (line != NULL &&
+			     log->rate <= 2 * network_find_log(c, &c->proxies[worst])->rate))
+				continue;
+			line = log->line;
+			worst = (size_t)(server - c->proxies);
+		}
+	}
+	if (line == NULL)
+		return false;
+	*out = reasons_triage_server(causes, worst);
+	/* A full disk or a reached limit says more than the errors that follow from it. */
+	if (out->kind != REASON_UNKNOWN && out->log_line == NULL)
+		return true;
+	const enum reason_kind kind = error_text_kind(line);
+	out->kind = kind == REASON_UNKNOWN ? REASON_ERROR : kind;
+	out->log_line = arena_strdup(causes->arena, line);
+	out->text = error_text_message(out->log_line);
+	out->healthy &= ~(1U << SUSPECT_LOG);
+	return true;
 }
 
 static bool reasons_triage_evidence_query(const struct causes *causes, const struct problem *p,
@@ -220,7 +254,8 @@ static bool reasons_triage(const struct causes *causes, const struct problem *p,
 	if (!causes_wants_log(p) && !reasons_is_of_checks(p))
 		return reasons_triage_evidence_query(causes, p, out);
 	if (p->id != PROBLEM_PROBE_FAILED)
-		return reasons_triage_servers(causes, p, out);
+		return reasons_triage_logged(causes, p, out) ||
+		       reasons_triage_servers(causes, p, out);
 	/* A probe has the server's own response. */
 	const struct network_probe *probe =
 		network_find_failed_probe(network_of(causes->cluster), p->about.proxy);

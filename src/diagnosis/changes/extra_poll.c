@@ -116,6 +116,25 @@ bool extra_poll_for_requests(const struct served_proxy *backend)
 	       extra_poll_awaits_bytes(backend);
 }
 
+/* Whether a TCP server is logging errors that may be a real share of its sessions. */
+static bool extra_poll_for_logs(const struct history *history, const struct cluster *cluster,
+				const struct served_proxy *backend)
+{
+	for (const struct cluster_proxy *server = backend->proxy - backend->servers;
+	     server < backend->proxy && server->row->numbers[HAP_HRSP_5XX] < 0; server++) {
+		const struct network_log *log = network_find_log(cluster, server);
+		const struct history_row *row =
+			history_proxy(history, cluster, (size_t)(server - cluster->proxies));
+		if (log == NULL || log->rate == 0 || row == NULL ||
+		    server->row->numbers[HAP_RATE] <= 0)
+			continue;
+		const struct logged_errors *state = &row->trail.logged;
+		if (state->log == 0 || state->errors >= LOGGED_REAL_SHARE * state->sessions)
+			return true;
+	}
+	return false;
+}
+
 static bool extra_poll_for_servers(const struct history *history, const struct cluster *cluster,
 				   const struct cluster_service *service)
 {
@@ -132,6 +151,8 @@ static bool extra_poll_for_servers(const struct history *history, const struct c
 		if (request_series_verdict(served.series, k)->is_undecided)
 			return true;
 	}
+	if (served.level < SEVERITY_WARNING && extra_poll_for_logs(history, cluster, &served))
+		return true;
 	if (numbers[HAP_RATE] <= 0)
 		return false;
 	const struct outlier_group group = history_peers(history, cluster, service, readings);

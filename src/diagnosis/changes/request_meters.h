@@ -8,6 +8,7 @@
 #pragma once
 
 #include "diagnosis/changes/diversions.h"
+#include "diagnosis/requests/logged_errors.h"
 #include "diagnosis/requests/lulls.h"
 #include "diagnosis/requests/request_series.h"
 #include "model/trend.h"
@@ -110,6 +111,7 @@ struct request_meter_server {
 	bool has_left; /* the rotation since its last failure, if only for a restart */
 	bool is_cleared; /* its failures so far belong to an alarm that is over */
 	bool keeps_up; /* in the last poll, it served as many requests as it got */
+	struct logged_errors logged;
 	struct share_detector *detector; /* NULL until it loses a request */
 };
 

@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/cache_hits.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/changes/server_logs.h"
 #include "model/live_incident.h"
 #include "model/network/network.h"
 #include "model/visibility.h"
@@ -605,6 +606,7 @@ void request_meters_add(struct history *history, const struct cluster *cluster, 
 	struct request_increase more = request_meters_count(meter, cluster, &served, reading);
 	if (r->previous.ms >= 0) {
 		request_meters_note_use(history, own, &more);
+		server_logs_count(history, cluster, &served, &more);
 		/* An earlier release's file has the counters, but no series. */
 		if (meter->seen_ms == 0 || own->type == HAP_FRONTEND)
 			request_meters_seed(meter, &served, reading->uptime_ms - more.ms,

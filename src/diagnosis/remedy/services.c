@@ -724,6 +724,11 @@ static void services_put_general_repairs(struct remedy_finder *f, uint32_t servi
 	if (services_put_upstream_repair(f) ||
 	    (p->reason != NULL && p->reason->unit == NULL && services_put_fix(f, p->reason)))
 		return;
+	/* Nothing shows that a restart would end an error which the counters do not even see. */
+	if (p->id == PROBLEM_LOGGED_ERRORS && remedy_put_reason_fix(f, p->reason)) {
+		remedy_put_log(f, p->reason);
+		return;
+	}
 	/* A server that passes its checks also logs the errors of its database. */
 	const bool needs_database = services_find_database(f->path, service) != NULL;
 	for (size_t i = 0; p->reason != NULL && i < working.count; i++) {

@@ -130,6 +130,14 @@ static const struct failure_mode modes[] = {
 		.why = "they did not reach the backend",
 	},
 	{
+		/* Nor these: see logged_errors.h. */
+		.code = PROBLEM_LOGGED_ERRORS,
+		.type = HAP_BACKEND,
+		.fate = SERVED_FAILED,
+		.is_of_server = true,
+		.why = "a server keeps logging a new error",
+	},
+	{
 		.code = PROBLEM_NO_BACKEND,
 		.type = HAP_FRONTEND,
 		.of = SERVED_ASTRAY,

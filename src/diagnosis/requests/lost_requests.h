@@ -75,7 +75,7 @@ struct failure_mode {
 
 /* The number of failure modes that are counted. They come first, and the failures before the
  * refusals. */
-#define FAILURE_MODE_COUNT 24
+#define FAILURE_MODE_COUNT 25
 
 const struct failure_mode *requests_mode_find(enum problem_code code); /* or NULL */
 const struct failure_mode *requests_mode_at(size_t index); /* NULL after the last one */

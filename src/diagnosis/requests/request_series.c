@@ -284,7 +284,9 @@ static enum share_suspect request_series_find_suspect(const struct request_serie
 		return SHARE_SCAN;
 	/* A declared share already allows for crawlers, and a single check cannot wait for one. */
 	const bool can_wait = s->tolerated <= 0 && pace != DETECTOR_ONCE;
-	return code == PROBLEM_APPLICATION_ERRORS && can_wait ? SHARE_CRAWLER : SHARE_CHANCE;
+	const bool may_be_crawler =
+		code == PROBLEM_APPLICATION_ERRORS || code == PROBLEM_LOGGED_ERRORS;
+	return may_be_crawler && can_wait ? SHARE_CRAWLER : SHARE_CHANCE;
 }
 
 static void

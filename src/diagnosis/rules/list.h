@@ -378,6 +378,9 @@
 	  "have become a tenth as long are a notice.") \
 	X(rule_requests_lost, PROBLEM_CONNECTIONS_CLOSED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "CLOSED EARLY", "A server in TCP mode is closing connections without a response.") \
+	X(rule_requests_lost, PROBLEM_LOGGED_ERRORS, SEVERITY_CRITICAL, PROBLEM_LOSS, \
+	  "LOGGED ERRORS", \
+	  "A server in TCP mode is logging a new error for a tenth or more of its sessions.") \
 	X(rule_requests_lost, PROBLEM_ANSWERS_STOPPED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "SERVERS HUNG", \
 	  "Requests are waiting far longer than usual on servers that have stopped " \

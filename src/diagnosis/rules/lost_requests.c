@@ -65,11 +65,12 @@ static size_t lost_requests_node(const struct rule_context *ctx, const char *ins
 	return found == NULL ? CLUSTER_NONE : found->node;
 }
 
-/* Requests that are only slow or abandoned have no status to search for. */
+/* Requests that are only slow or abandoned have no status to search for, and neither do those
+ * that only a server's log shows. */
 static bool lost_requests_shows_in_log(const struct failure_mode *mode)
 {
 	return mode->level == 0 && mode->fate != SERVED_WAITING && mode->fate != SERVED_GIVEN_UP &&
-	       mode->fate != SERVED_DELAYED;
+	       mode->fate != SERVED_DELAYED && mode->code != PROBLEM_LOGGED_ERRORS;
 }
 
 /* What follows "BACKEND/" in the log line of such a request. A truncated response keeps its status,

@@ -39,6 +39,7 @@ struct declared_proxy {
 	bool is_known; /* else only the members above are */
 	bool is_disabled;
 	bool is_unpublished;
+	bool is_http; /* not in documents */
 	bool loads_state; /* from a server-state-file */
 	const char *state_file; /* not in documents; NULL: none, or unknown */
 	int64_t maxconn; /* of a frontend; 0: the global one; -1: unknown */

@@ -239,6 +239,15 @@ struct network_daemon {
 	bool is_only_log_unwritable; /* it has nothing but logs there */
 };
 
+/* A daemon's log that the reader follows (model/units/log_tally.h). Recordings omit these. */
+struct network_log {
+	const struct network_socket *sockets; /* of the daemon */
+	size_t socket_count;
+	int64_t count; /* of new errors, since the reader began */
+	int64_t rate; /* of the last seconds, per 1000s */
+	const char *line; /* the clearest of them, masked; NULL: none is repeating */
+};
+
 /* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
 struct network_call {
 	struct network_endpoint from;
@@ -394,6 +403,8 @@ struct network_facts {
 	size_t call_count;
 	const struct network_daemon *daemons;
 	size_t daemon_count;
+	const struct network_log *logs;
+	size_t log_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
 	bool has_neutral_names; /* its reader follows base/hidden_args.h, unlike those up to ce83af368 */
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */

@@ -827,6 +827,27 @@ const struct network_listener *network_find_listener(const struct cluster *clust
 	return NULL;
 }
 
+const struct network_log *network_find_log(const struct cluster *cluster,
+					   const struct cluster_proxy *server)
+{
+	const struct network_host *host = network_host_of_node(cluster, server->node);
+	const char *endpoint = server->row->texts[HAP_ADDR];
+	const struct network_log *best = NULL;
+	char address[NAMES_MAX];
+	if (host == NULL || !address_host(endpoint, address, sizeof(address)))
+		return NULL;
+	for (size_t i = 0; i < host->facts->log_count; i++) {
+		const struct network_log *log = &host->facts->logs[i];
+		for (size_t k = 0; k < log->socket_count; k++) {
+			if (facts_socket_accepts(&log->sockets[k], address,
+						 names_address_port(endpoint)) &&
+			    (best == NULL || log->rate > best->rate))
+				best = log;
+		}
+	}
+	return best;
+}
+
 const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,
 					       const char *name)
 {

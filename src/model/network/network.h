@@ -158,6 +158,10 @@ const struct network_host *network_host_of_node(const struct cluster *cluster, s
 const struct network_listener *network_find_listener(const struct cluster *cluster,
 						     const struct cluster_proxy *server);
 
+/* The followed log of a server's daemon that has the most new errors; NULL: none is followed. */
+const struct network_log *network_find_log(const struct cluster *cluster,
+					   const struct cluster_proxy *server);
+
 /* A section of the haproxy.cfg of an instance, or NULL. */
 const struct network_proxy *network_find_proxy(const struct cluster *cluster, const char *instance,
 					       const char *name);

@@ -141,7 +141,7 @@ static bool error_text_has_warning_level(const char *line)
 bool error_text_is_warning(const char *line)
 {
 	return *text_or(error_text_find_redis_level(line), "") == '#' ||
-	       error_text_has_warning_level(line);
+	       error_text_has(line, "Warning:", false) || error_text_has_warning_level(line);
 }
 
 /* Whether a line is no error, whatever its words: a lower level, or a frame of a traceback. */
@@ -266,12 +266,24 @@ bool error_text_has_system_error(const char *line)
 	return false;
 }
 
+bool error_text_is_failed_login(const char *line)
+{
+	static const char phrases[] =
+		"auth failed|authentication failed|authentication failure|login failed|"
+		"failed password|password mismatch|invalid credentials|invalid user|unknown user";
+	/* A login also fails if what should verify it is broken. */
+	return error_text_has(line, phrases, true) && error_text_kind(line) == REASON_UNKNOWN &&
+	       !error_text_is_failed_connection(line) &&
+	       !error_text_has(line, "temporary|connection lost|certificate", true);
+}
+
 bool error_text_is_complaint(const char *line)
 {
 	static const char words[] =
 		"not|no|doesn't|isn't|won't|errors|fail|fails|failing|failure|fault|unknown|"
 		"unexpected|unrecognized|unsupported|wrong|mismatch|corrupt|corrupted|expired|"
-		"exceeded|reached|too|full|lost|timeout|timed out|killed|rejected|refusing|must";
+		"exceeded|reached|too|full|lost|timeout|timed out|killed|rejected|refusing|must|"
+		"reject|improper|illegal|unavailable";
 	return error_text_says_failure(line) || error_text_has(line, words, true);
 }
 

@@ -55,6 +55,10 @@ bool error_text_has_exception(const char *line);
 /* Whether a line has the text of an errno value about this host, such as "Permission denied". */
 bool error_text_has_system_error(const char *line);
 
+/* Whether a line says that a client gave a wrong name or password, as bots do all day. A database's
+ * refusal does not count, because its clients are the site's own programs. */
+bool error_text_is_failed_login(const char *line);
+
 /* Whether a line has a negative word, whatever its level. That is enough only to rank it. */
 bool error_text_is_complaint(const char *line);
 

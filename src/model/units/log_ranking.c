@@ -6,7 +6,6 @@
 
 #include "model/units/log_ranking.h"
 
-#include <ctype.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -16,6 +15,7 @@
 #include "base/num.h"
 #include "base/text.h"
 #include "model/quote.h"
+#include "model/units/log_kind.h"
 #include "model/units/log_privacy.h"
 
 /* Errors belong together if no more than this lies between them. Most logs have whole seconds. */
@@ -54,29 +54,6 @@ static const int sender_scores[LOG_SENDER_COUNT] = {
 	[LOG_SENDER_SYSTEMD] = -18,
 };
 
-/* Drops a client's data, and replaces each word that has a digit. `is_loose`: also paths and what
- * is in quotes. */
-static const char *log_ranking_make_shape(const char *text, bool is_loose, struct bytes *out)
-{
-	bytes_reset(out);
-	bytes_append_string(out, "");
-	text = error_text_message(text);
-	for (const char *end = text + log_privacy_measure_own(text); text < end;) {
-		bool is_variable = false;
-		size_t len = 0;
-		for (; isalnum((unsigned char)text[len]) || text[len] == '-'; len++)
-			is_variable = is_variable || isdigit((unsigned char)text[len]);
-		if (is_loose && strchr("/'\"", *text) != NULL) {
-			is_variable = true;
-			len = strcspn(text, " ");
-		}
-		len = MAX(len, 1);
-		bytes_append(out, is_variable ? "#" : text, is_variable ? 1 : len);
-		text += len;
-	}
-	return out->data;
-}
-
 static size_t log_ranking_hash(const struct bytes *shape)
 {
 	return hash_bytes(shape->data, shape->len) & INT32_MAX;
@@ -102,12 +79,13 @@ static struct log_ranking_kind *log_ranking_get_kind(struct log_ranking_pass *pa
 						     const char *text)
 {
 	struct log_ranking *n = pass->ranking;
-	size_t index = map_get(&n->indices, log_ranking_make_shape(text, false, &pass->shape));
+	size_t index =
+		map_get(&n->indices, log_kind_make_shape(text, LOG_KIND_EXACT, &pass->shape));
 	if (index == MAP_NONE) {
 		index = n->kinds.count;
 		map_add(&n->indices, arena_strdup(n->arena, pass->shape.data), index);
 		/* An ID leaves the host, so it must not confirm a guess at a secret. */
-		log_ranking_make_shape(log_privacy_mask(text, n->arena), false, &pass->shape);
+		log_kind_make_shape(log_privacy_mask(text, n->arena), LOG_KIND_EXACT, &pass->shape);
 		VEC_ADD(&n->kinds, struct log_ranking_kind, .id = log_ranking_hash(&pass->shape),
 			.source = pass->source, .log_start_ms = pass->start_ms);
 	}
@@ -118,7 +96,8 @@ static struct log_ranking_kind *log_ranking_get_kind(struct log_ranking_pass *pa
 static size_t log_ranking_count_variants(const struct log_ranking *n, const char *text,
 					 struct bytes *shape)
 {
-	const size_t count = map_get(&n->variants, log_ranking_make_shape(text, true, shape));
+	const size_t count =
+		map_get(&n->variants, log_kind_make_shape(text, LOG_KIND_LOOSE, shape));
 	return count == MAP_NONE ? 0 : count;
 }
 
@@ -347,7 +326,7 @@ static bool log_ranking_is_usual(const struct log_ranking *n, const struct log_r
 {
 	const bool is_repeated = kind->count >= USUAL_OCCASIONS;
 	if (kind->occasions < USUAL_OCCASIONS)
-		return kind->count > 0 && !is_repeated &&
+		return kind->count > 0 && (!is_repeated || kind->rank < ERROR_RANK_STRONG) &&
 		       log_ranking_count_variants(n, kind->record.text, shape) >= USUAL_VARIANTS;
 	const double before = (double)kind->earlier /
 			      (double)MAX(n->healthy_ms - kind->log_start_ms, OCCASION_MS);
@@ -355,10 +334,13 @@ static bool log_ranking_is_usual(const struct log_ranking *n, const struct log_r
 	return !is_repeated || now < SURGE_FACTOR * before;
 }
 
-/* In steps of QUOTE_SCORE_STEP: a warning has 1, a complaint 2, an error 3 to 5, and chatter -1. */
+/* In steps of QUOTE_SCORE_STEP: a warning has 1, a complaint 2, an error 3 to 5, and chatter -1.
+ * Bots guess passwords all day, even where the log is too short to show that. */
 static int log_ranking_grade(const struct log_ranking_kind *kind)
 {
 	const char *text = kind->record.text;
+	if (error_text_is_failed_login(text))
+		return 0;
 	if (kind->rank != ERROR_RANK_NONE)
 		return 2 + (int)kind->rank;
 	const bool is_complaint = error_text_is_complaint(text);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* Matches each server of a TCP backend with the log that its node follows. */
+
+#include "diagnosis/changes/server_logs.h"
+
+#include <sys/param.h>
+
+#include "model/cluster.h"
+#include "model/network/network.h"
+#include "model/units/error_text.h"
+
+/* The recent sessions of the daemon's other ports, and those from other HAProxys. */
+static double server_logs_count_others(const struct history *history, const struct cluster *c,
+				       const struct cluster_proxy *server,
+				       const struct network_log *log)
+{
+	const struct cluster_node *node = &c->nodes[server->node];
+	double sessions = 0;
+	for (size_t i = 0; i < node->server_count; i++) {
+		const struct cluster_proxy *other = &c->proxies[node->servers[i]];
+		if (other != server && network_find_log(c, other) == log)
+			sessions += history->by_proxy[node->servers[i]]->trail.logged.sessions;
+	}
+	return sessions;
+}
+
+static struct logged_outcome server_logs_read(const struct history *history,
+					      const struct cluster *c,
+					      const struct cluster_proxy *server, int64_t ms)
+{
+	struct history_row *row = history->by_proxy[server - c->proxies];
+	const struct network_log *log = network_find_log(c, server);
+	struct logged_reading reading = {
+		.ms = ms,
+		.is_single = !history->is_continuous,
+		.sessions = (double)MAX(row->session_rate, 0) * (double)ms / 1e6,
+	};
+	if (log != NULL) {
+		reading.log =
+			1 + (uint64_t)(log - network_host_of_node(c, server->node)->facts->logs);
+		reading.count = log->count;
+		reading.rate = log->rate;
+		reading.is_known = error_text_kind(log->line) != REASON_UNKNOWN;
+		if (log->line != NULL)
+			reading.others = server_logs_count_others(history, c, server, log);
+	}
+	const struct logged_outcome outcome = logged_errors_add(&row->trail.logged, &reading);
+	if (outcome.failed > 0) {
+		row->trail.failure_score += (double)outcome.failed;
+		row->trail.is_cleared = row->trail.has_left = !hap_gets_clients(server->row);
+	}
+	return outcome;
+}
+
+void server_logs_count(const struct history *history, const struct cluster *cluster,
+		       const struct served_proxy *backend, struct request_increase *more)
+{
+	if (backend->proxy->row->numbers[HAP_HRSP_5XX] >= 0)
+		return;
+	struct logged_outcome sum = { 0 };
+	for (const struct cluster_proxy *server = backend->proxy - backend->servers;
+	     server < backend->proxy; server++) {
+		const struct logged_outcome one =
+			server_logs_read(history, cluster, server, more->ms);
+		sum.failed += one.failed;
+		sum.unknown += one.unknown;
+	}
+	/* HAProxy may have counted the same sessions as failed. */
+	const int64_t counted = request_series_failed(more);
+	more->all = MAX(more->all - sum.unknown, 0);
+	more->lost[request_series_index(PROBLEM_LOGGED_ERRORS)] =
+		MAX(MIN(sum.failed, more->all) - counted, 0);
+}
