@@ -246,7 +246,13 @@ static void service_verify_add_previewed(struct service_verify *verify, const st
 		service_verify_note_lost(verify, &preview->traffic);
 	/* The operator has confirmed what an action stops, and with it the outages. */
 	if (service_verify_stops_any(previewed, count))
-		count = 0;
+		return;
+	/* A probe also shows what a change breaks through a dependency that holter does not know. */
+	VEC_FOREACH (const uint32_t, service, &path->services) {
+		if (count > 0 && path_needed(path, *service, HOP_PROBE) != PATH_NONE)
+			service_verify_add_affected(verify, path, &preview->traffic,
+						    path_hop(path, *service)->name);
+	}
 	for (size_t i = 0; i < count; i++) {
 		const struct condition running = { .kind = CONDITION_RUNNING,
 						   .name = previewed[i].name };
@@ -877,6 +883,10 @@ static void service_verify_tick(void *user)
 		worst = MAX(worst, verdict);
 	}
 	path_free(path);
+	/* A probe's last success can be older than the action. */
+	if (!engine_catch_up_probes(o->engine, verify->begun_ms) && worst == SERVICE_VERIFY_WORKS &&
+	    service_verify_wait(verify) == SERVICE_VERIFY_PENDING)
+		worst = SERVICE_VERIFY_PENDING;
 	if (worst != SERVICE_VERIFY_PENDING) {
 		const struct service_verify_result failed = { .failure = why };
 		const struct service_verify_result passed = { .unseen = verify->unseen,

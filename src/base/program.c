@@ -83,6 +83,11 @@ const char *program_self(void)
 	return text_if_empty(own.self, NULL);
 }
 
+const char *program_running_file(void)
+{
+	return program_bundle() == NULL ? "/proc/self/exe" : program_self();
+}
+
 void program_note_sudo_command(void)
 {
 	/* All distributions have these in sudo's secure_path. RHEL and SLES have no others. */

@@ -17,6 +17,9 @@ void program_begin(void);
 /* The file by which this program is started again, or NULL where nothing tells. */
 const char *program_self(void);
 
+/* The same for a child of this process, and still this version after an upgrade. */
+const char *program_running_file(void);
+
 /* How the user starts holter with sudo, whose PATH may lack its directory. It is "sudo holter" until
  * the first function has been called. */
 void program_note_sudo_command(void);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
+#include "base/same.h"
 #include "base/workdir.h"
 #include "cli/list.h"
 
@@ -33,6 +34,7 @@
 #include "config.h"
 #include "config/option.h"
 #include "config/settings.h"
+#include "engine/probe_client.h"
 #include "parsers/catalogue/catalogue.h"
 #include "report/report.h"
 
@@ -333,6 +335,8 @@ int subcommand_main(const struct subcommand *table, int argc, char **argv)
 	setlocale(LC_CTYPE, "");
 	log_init();
 	program_begin();
+	if (same_text(argv[1], PROBE_CLIENT_OPTION))
+		return (int)probe_client_main();
 	program_note_sudo_command();
 	/* Options and files can name a daemon, as in --haproxy. */
 	const int shown = argc > 1 && subcommand_find(table, argv[1]) != NULL ? 2 : 1;

@@ -13,6 +13,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "config/follow.h"
+#include "config/probe_settings.h"
 #include "config/targets.h"
 
 /* The clusters of all files and lists: of several sections with one name, the last one counts. */
@@ -177,6 +178,8 @@ static bool chosen_runs_commands(const struct cluster_settings *cluster)
 	bool exec = cluster->pacemaker.kind == SOURCE_EXEC || cluster->corosync.kind == SOURCE_EXEC;
 	for (size_t i = 0; i < cluster->haproxy_count; i++)
 		exec = exec || cluster->haproxy[i].kind == SOURCE_EXEC;
+	for (size_t i = 0; i < cluster->probe_count; i++)
+		exec |= cluster->probes[i].argv != NULL;
 	return exec;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* The cluster options `probe`, `needs` and `backend`. */
+/* The cluster options `needs` and `backend`. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,22 +13,8 @@
 
 struct arena;
 
-#define PROBE_TCP        "tcp://"
-#define PROBE_POSTGRESQL "postgresql://"
-
-/* Parses "[BACKEND=]URL". */
-bool dependencies_read_probe(const char *text, struct arena *arena, struct network_probe *out,
-			     struct error *err);
-
-/* The parts of "postgresql://USER@HOST[:PORT][/DATABASE]". */
-struct probe_login {
-	const char *user;
-	const char *address; /* HOST:PORT */
-	const char *database;
-};
-
-/* `url` was accepted by dependencies_read_probe(). */
-struct probe_login dependencies_split_login(const char *url, struct arena *arena);
+/* Takes a backend's name and the blanks around it from the start of a text. NULL: there is none. */
+const char *dependencies_take_name(const char **text, struct arena *arena);
 
 /* Parses "BACKEND=PURPOSE" or "BACKEND=NUMBER". */
 bool dependencies_read_purpose(const char *text, struct arena *arena,

@@ -110,13 +110,5 @@ const char *follow_name(const struct follow *follow)
 bool follow_read_login(struct follow *follow, const char *path, struct arena *arena,
 		       struct error *err)
 {
-	const char *line = secret_read(path, arena, err);
-	if (line == NULL)
-		return false;
-	const char *colon = strchr(line, ':');
-	if (colon == NULL || colon == line || colon[1] == '\0')
-		return error_set(err, "%s: expected USER:PASSWORD on the first line", path);
-	follow->user = arena_strndup(arena, line, (size_t)(colon - line));
-	follow->password = colon + 1;
-	return true;
+	return secret_read_login(path, arena, &follow->user, &follow->password, err);
 }

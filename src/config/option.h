@@ -370,8 +370,13 @@ enum cluster_option_type {
 	  "map a server to its node (backend/server=node or server=node) or a backend to its " \
 	  "resource (backend/=resource) when the names do not match") \
 	X(CLUSTER_PROBE, "probe", CLUSTER_LIST, NULL, \
-	  "request a service each second as a client does: [BACKEND=]http://…, https://…, " \
-	  "tcp://HOST:PORT or postgresql://USER@HOST") \
+	  "use a service as a client does: [BACKEND=]URL [OPTION=VALUE]… or " \
+	  "BACKEND=exec:COMMAND") \
+	X(CLUSTER_PROBE_INTERVAL, "probe-interval", CLUSTER_TEXT, "5s", \
+	  "pause between the attempts of a probe that runs a command, logs in, or speaks SMTP, " \
+	  "IMAP, POP3, LDAP or FTP") \
+	X(CLUSTER_PROBE_TIMEOUT, "probe-timeout", CLUSTER_TEXT, "8s", \
+	  "timeout for one attempt of such a probe") \
 	X(CLUSTER_NEEDS, "needs", CLUSTER_LIST, NULL, \
 	  "declare the backends that a backend depends on: BACKEND=BACKEND[,BACKEND]…") \
 	X(CLUSTER_BACKEND, "backend", CLUSTER_LIST, NULL, \

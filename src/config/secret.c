@@ -32,3 +32,17 @@ const char *secret_read(const char *path, struct arena *arena, struct error *err
 	fclose(in);
 	return secret;
 }
+
+bool secret_read_login(const char *path, struct arena *arena, const char **user,
+		       const char **password, struct error *err)
+{
+	const char *line = secret_read(path, arena, err);
+	if (line == NULL)
+		return false;
+	const char *colon = strchr(line, ':');
+	if (colon == NULL || colon == line || colon[1] == '\0')
+		return error_set(err, "%s: expected USER:PASSWORD on the first line", path);
+	*user = arena_strndup(arena, line, (size_t)(colon - line));
+	*password = colon + 1;
+	return true;
+}

@@ -80,6 +80,10 @@ bool engine_is_joined(const struct engine *engine);
  * engine_refresh(), and the newest snapshot has what it said. */
 bool engine_has_server_states(const struct engine *engine);
 
+/* Whether the newest snapshot has a result of each probe that began after this time. Otherwise it
+ * has the probes run without their pause. */
+bool engine_catch_up_probes(struct engine *engine, int64_t since_mono_ms);
+
 /* A command is about what serves this server or backend, as a person names it; "": any. Its nodes are asked what that is, also
  * those without a host in the configuration, if the host of their name proves to be them. The word is borrowed. */
 void engine_want_service(struct engine *engine, const char *word);

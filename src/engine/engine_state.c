@@ -85,6 +85,12 @@ bool engine_has_server_states(const struct engine *engine)
 	       !query_is_awaited(&engine->scheduler, QUERY_TABLES);
 }
 
+bool engine_catch_up_probes(struct engine *engine, int64_t since_mono_ms)
+{
+	return engine->probes == NULL || (probes_catch_up(engine->probes, since_mono_ms) &&
+					  !timer_runs(&engine->publish_timer));
+}
+
 bool engine_has_services(const struct engine *engine)
 {
 	return !services_are_wanted(engine->services);

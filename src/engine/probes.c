@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/bytes.h"
@@ -15,10 +17,12 @@
 #include "base/io/socket.h"
 #include "base/io/tls.h"
 #include "base/mem.h"
+#include "base/root_only.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "collectors/collector.h"
-#include "config/dependencies.h"
+#include "config/probe_settings.h"
+#include "engine/probe_client.h"
 #include "model/flapping.h"
 #include "model/names.h"
 #include "model/network/mysql.h"
@@ -47,11 +51,15 @@
 #define PATIENT_MS    500
 #define PATIENT_EVERY 10
 
+/* Of a process's output. Only the first line counts. */
+#define OUTPUT_KEPT 4096
+
 #define BODY_MAX           ((size_t)256 * 1024)
 #define FIRST_ERROR_STATUS 500
 
 struct running_probe {
 	struct probes *probes;
+	const struct probe_settings *settings;
 	struct request request;
 	struct io_job *job;
 	struct query query;
@@ -63,12 +71,13 @@ struct running_probe {
 	bool was_unreached; /* in the last attempt that failed */
 	bool was_refused; /* likewise */
 	int64_t attempt_ms; /* monotonic: the start of the current attempt */
+	int64_t concluded_ms; /* monotonic: the start of the attempt that gave the result */
 	struct flapping recoveries; /* on the monotonic clock */
 	bool is_quick; /* its last response was */
 	bool has_timed_out; /* the current attempt */
 	bool is_rechecking;
 	unsigned rechecks; /* that a single reading has made */
-	struct bytes response; /* on a socket */
+	struct bytes response; /* on a socket, or a process's output */
 	/* Only for postgresql://. */
 	struct bytes startup;
 	bool wants_tls; /* the server has rejected a connection without it */
@@ -85,12 +94,15 @@ struct running_probe {
 	char reason[sizeof(((struct outcome *)NULL)->reason)]; /* of the result */
 	char failure[sizeof(
 		((struct outcome *)NULL)->reason)]; /* of the last attempt that failed */
+	char warning[sizeof(
+		((struct outcome *)NULL)->reason)]; /* of a command's last success, or "" */
 };
 
 struct probes {
 	struct query_scheduler *scheduler;
 	struct arena *arena;
 	struct running_probe *items;
+	int64_t timeout_ms; /* of a process */
 	struct network_facts facts;
 	char *text; /* of `section` */
 	struct section *section;
@@ -142,7 +154,8 @@ static void probes_note_success(struct running_probe *probe)
 	probe->result->is_refused = is_intermittent && probe->was_refused;
 	probe->result->mac = NULL;
 	probe->result->is_intermittent = is_intermittent;
-	snprintf(probe->reason, sizeof(probe->reason), "%s", is_intermittent ? probe->failure : "");
+	snprintf(probe->reason, sizeof(probe->reason), "%s",
+		 is_intermittent ? probe->failure : probe->warning);
 }
 
 /* False unless the kernel has resolved the address, which takes a host on the same segment. */
@@ -168,12 +181,18 @@ static bool probes_note_failure(struct running_probe *probe, const char *reason)
 	snprintf(probe->failure, sizeof(probe->failure), "%s", reason);
 	probe->was_unreached = probe->is_unreached;
 	probe->was_refused = probe->is_refused;
-	if (++probe->failures == 1)
+	/* A single reading has no time for a second timeout that is this long. */
+	const bool is_last_chance = probe->has_timed_out &&
+				    probe_settings_is_process(probe->settings) &&
+				    probe->probes->scheduler->polling.once;
+	probe->failures += is_last_chance ? 2 : 1;
+	if (probe->failures == 1)
 		return false;
 	snprintf(probe->reason, sizeof(probe->reason), "%s", reason);
 	probe->is_rechecking = false;
 	probe->result->works = TRI_FALSE;
-	probe->result->has_timed_out = probe->has_timed_out;
+	/* Where a command was waiting is unknown. */
+	probe->result->has_timed_out = probe->has_timed_out && probe->settings->argv == NULL;
 	probe->result->is_unreached = probe->is_unreached;
 	probe->result->is_refused = probe->is_refused;
 	probe->result->mac = probes_find_mac(probe) ? probe->mac : NULL;
@@ -187,6 +206,8 @@ static bool probes_note_failure(struct running_probe *probe, const char *reason)
 static void probes_end_attempt(struct running_probe *probe)
 {
 	probe->job = NULL;
+	if (probe->failures != 1)
+		probe->concluded_ms = probe->attempt_ms;
 	timer_stop(&probe->timer);
 	query_end(&probe->query, NULL, false);
 }
@@ -248,6 +269,53 @@ static void probes_done(void *user, const struct outcome *outcome)
 		probes_end(user, "timed out");
 	else
 		probes_end(user, outcome->error != 0 ? strerror(outcome->error) : outcome->reason);
+}
+
+/* A plugin's message is its first line, up to the performance data. */
+static void probes_quote_process(const struct running_probe *probe, const struct outcome *outcome,
+				 char *out, size_t size)
+{
+	const char *text = text_if_empty(probe->response.data, outcome->stderr_text);
+	text_one_line(text, strcspn(text, "|\n"), out, size);
+	if (out[0] == '\0' && outcome->signal != 0)
+		snprintf(out, size, "killed by signal %d", outcome->signal);
+	else if (out[0] == '\0')
+		snprintf(out, size, "exit status %d", outcome->exit_status);
+}
+
+static void probes_process_done(void *user, const struct outcome *outcome)
+{
+	struct running_probe *probe = user;
+	char message[sizeof(probe->reason)];
+	const int highest =
+		probe->settings->argv != NULL ? PROBE_CLIENT_UNKNOWN : PROBE_CLIENT_UNREACHED;
+	const int status = outcome->exit_status;
+	probes_quote_process(probe, outcome, message, sizeof(message));
+	if (outcome->transport == TRANSPORT_TIMEOUT) {
+		probe->has_timed_out = true;
+		probes_end(probe, "timed out");
+	} else if (outcome->transport != TRANSPORT_OK || status < 0 || status > highest ||
+		   status == PROBE_CLIENT_UNKNOWN) {
+		probes_end_unknown(probe, text_if_empty(outcome->reason, message), false);
+	} else if (status <= PROBE_CLIENT_WARNING) {
+		snprintf(probe->warning, sizeof(probe->warning), "%s",
+			 status == PROBE_CLIENT_WARNING ? message : "");
+		probes_end(probe, NULL);
+	} else {
+		probe->is_refused = status == PROBE_CLIENT_REFUSED;
+		probe->is_unreached = status == PROBE_CLIENT_UNREACHED;
+		probe->has_timed_out =
+			status == PROBE_CLIENT_TIMED_OUT ||
+			(probe->is_unreached && outcome->took_ms >= probe->probes->timeout_ms);
+		probes_end(probe, message);
+	}
+}
+
+static bool probes_read_process(void *user, const char *data, size_t len)
+{
+	struct running_probe *probe = user;
+	bytes_append(&probe->response, data, MIN(len, OUTPUT_KEPT - probe->response.len));
+	return true;
 }
 
 /* Sends and frees it. */
@@ -381,15 +449,10 @@ static bool probes_read(void *user, const char *data, size_t len)
 	return true;
 }
 
-static void probes_begin(void *user)
+static void probes_prepare_connection(struct running_probe *probe)
 {
-	static const struct io_callbacks callbacks = { .data = probes_read, .done = probes_done };
-	struct running_probe *probe = user;
-	struct error err;
-	bytes_reset(&probe->response);
 	probe->connected_ms = 0;
 	probe->handshake = (struct mysql_handshake){ 0 };
-	probe->is_unreached = probe->is_refused = false;
 	tls_free(probe->tls);
 	probe->tls = NULL;
 	probe->request.payload = probe->wants_tls ? POSTGRESQL_TLS_REQUEST : probe->startup.data;
@@ -397,39 +460,88 @@ static void probes_begin(void *user)
 		probe->wants_tls ? sizeof(POSTGRESQL_TLS_REQUEST) - 1 : probe->startup.len;
 	const bool confirms = probe->failures == 1 && probe->has_timed_out && probe->is_quick;
 	probe->request.timeout_ms = confirms ? CONFIRM_MS : TIMEOUT_MS;
-	probe->has_timed_out = false;
+}
+
+/* The program is checked before each run, since it may not have existed at the start. */
+static bool probes_may_run(const struct probe_settings *settings, struct error *err)
+{
+	if (settings->refusal != NULL)
+		return error_set(err, "%s", settings->refusal);
+	if (settings->argv == NULL || geteuid() != 0)
+		return true;
+	const char *program = settings->argv[0];
+	if (access(program, F_OK) == -1)
+		return error_set(err, "%s: not found", program);
+	struct arena *arena = arena_new();
+	const bool is_safe = root_only_can_change(program, arena);
+	arena_free(arena);
+	return is_safe ||
+	       error_set(err, "not run as root, because another user can change %s", program);
+}
+
+static void probes_begin(void *user)
+{
+	static const struct io_callbacks of_connection = { .data = probes_read,
+							   .done = probes_done };
+	static const struct io_callbacks of_process = { .data = probes_read_process,
+							.done = probes_process_done };
+	struct running_probe *probe = user;
+	struct error err;
+	const bool is_process = probe_settings_is_process(probe->settings);
+	if (!is_process)
+		probes_prepare_connection(probe);
+	bytes_reset(&probe->response);
+	probe->is_unreached = probe->is_refused = probe->has_timed_out = false;
 	probe->attempt_ms = clock_mono_ms();
 	if (probe->failures == 0)
 		probe->begun_ms = probe->attempt_ms;
-	probe->job = io_start(probe->probes->scheduler->polling.io, &probe->request, &callbacks,
-			      probe, &err);
+	if (probes_may_run(probe->settings, &err))
+		probe->job = io_start(probe->probes->scheduler->polling.io, &probe->request,
+				      is_process ? &of_process : &of_connection, probe, &err);
 	/* The request was not sent, as without libcurl. */
 	if (probe->job == NULL)
 		probes_end_unknown(probe, err.text, false);
 }
 
-static struct request probes_make_request(const struct cluster_settings *cluster, const char *url,
+static struct request probes_make_request(const struct cluster_settings *cluster,
+					  const struct probe_settings *settings,
 					  struct bytes *startup, struct arena *arena)
 {
+	if (probe_settings_is_process(settings))
+		return probe_client_request(cluster, settings, arena);
 	struct request request = { .kind = REQUEST_HTTP,
 				   .effect = EFFECT_READ,
-				   .target = url,
+				   .target = settings->url,
 				   .ca_file = cluster->probe_ca_file,
 				   .tls_insecure = cluster->probe_tls_insecure,
 				   .is_probe = true,
 				   .timeout_ms = TIMEOUT_MS,
 				   .max_bytes = BODY_MAX };
-	if (text_has_prefix(url, PROBE_TCP)) {
+	if (settings->scheme->protocol == SCHEME_TCP) {
 		request.kind = REQUEST_SOCKET;
-		request.target = arena_printf(arena, "tcp:%s", url + strlen(PROBE_TCP));
-	} else if (text_has_prefix(url, PROBE_POSTGRESQL)) {
-		const struct probe_login login = dependencies_split_login(url, arena);
+		request.target = arena_printf(arena, "tcp:%s",
+					      settings->url + strlen(settings->scheme->prefix));
+	} else if (settings->scheme->protocol == SCHEME_POSTGRESQL) {
+		const struct probe_login login = probe_settings_split_login(settings->url, arena);
 		postgresql_write_startup(login.user, login.database, startup);
 		request.kind = REQUEST_SOCKET;
 		request.target = arena_printf(arena, "tcp:%s", login.address);
 		request.is_probe = false;
 	}
 	return request;
+}
+
+/* The name of a probe's hop. A query may hold a token. Two commands can have the same program, and
+ * two sessions the same URL, so a fragment tells them apart. */
+static const char *probes_make_name(const struct probe_settings *all, size_t index,
+				    struct arena *arena)
+{
+	const char *url = all[index].url;
+	size_t number = 1;
+	for (size_t i = 0; probe_settings_is_process(&all[index]) && i < index; i++)
+		number += same_text(all[i].url, url);
+	url = arena_strndup(arena, url, strcspn(url, "?"));
+	return number == 1 ? url : arena_printf(arena, "%s#%zu", url, number);
 }
 
 struct probes *probes_new(const struct cluster_settings *cluster, struct query_scheduler *scheduler)
@@ -439,11 +551,11 @@ struct probes *probes_new(const struct cluster_settings *cluster, struct query_s
 		return NULL;
 	struct probes *probes = xcalloc(1, sizeof(*probes));
 	struct arena *arena = arena_new();
-	struct network_probe *results =
-		arena_copy(arena, cluster->probes, cluster->probe_count, sizeof(*results));
+	struct network_probe *results = arena_array(arena, cluster->probe_count, sizeof(*results));
 	*probes = (struct probes){
 		.scheduler = scheduler,
 		.arena = arena,
+		.timeout_ms = cluster->probe_timeout_ms,
 		.items = arena_array(arena, cluster->probe_count, sizeof(*probes->items)),
 		.facts = { .probes = results,
 			   .probe_count = cluster->probe_count,
@@ -452,20 +564,25 @@ struct probes *probes_new(const struct cluster_settings *cluster, struct query_s
 	};
 	for (size_t i = 0; i < cluster->probe_count; i++) {
 		struct running_probe *probe = &probes->items[i];
-		const char *url = results[i].url;
+		const struct probe_settings *settings = &cluster->probes[i];
+		const char *url = settings->url;
+		results[i] =
+			(struct network_probe){ .service = settings->service,
+						.url = probes_make_name(cluster->probes, i, arena),
+						.works = TRI_UNKNOWN,
+						.reason = probe->reason };
 		probe->probes = probes;
+		probe->settings = settings;
 		query_add(scheduler, &probe->query, QUERY_PROBE, &ops, probe);
 		query_want(&probe->query, 1);
-		probe->request = probes_make_request(cluster, url, &probe->startup, arena);
+		if (probe_settings_is_process(settings))
+			query_set_interval(&probe->query, cluster->probe_interval_ms);
+		probe->request = probes_make_request(cluster, settings, &probe->startup, arena);
 		probe->is_mysql =
 			profile_has(profile_of_port(names_address_port(strrchr(url, ':'))),
 				    PROFILE_MYSQL_PROTOCOL);
 		probe->result = &results[i];
 		probe->address = network_probe_address(&results[i], arena);
-		results[i].works = TRI_UNKNOWN;
-		results[i].reason = probe->reason;
-		/* A query may hold a token. */
-		results[i].url = arena_strndup(arena, url, strcspn(url, "?"));
 	}
 	return probes;
 }
@@ -503,6 +620,21 @@ bool probes_are_awaited(const struct probes *probes)
 			return true;
 	}
 	return false;
+}
+
+bool probes_catch_up(struct probes *probes, int64_t since_ms)
+{
+	bool are_current = true;
+	for (size_t i = 0; i < probes->facts.probe_count; i++) {
+		struct running_probe *probe = &probes->items[i];
+		/* One that has stopped for good has no result either. */
+		if (probe->concluded_ms >= since_ms || probe->result->works == TRI_UNKNOWN)
+			continue;
+		are_current = false;
+		if (!probe->query.is_running && probe->failures != 1)
+			query_repeat(&probe->query, 0);
+	}
+	return are_current;
 }
 
 void probes_give_up(struct probes *probes, const char *reason)

@@ -22,3 +22,6 @@ void probes_start(struct probes *probes);
 /* Whether a probe has no result yet, or is confirming one. */
 bool probes_are_awaited(const struct probes *probes);
 void probes_give_up(struct probes *probes, const char *reason);
+
+/* Whether each result is from an attempt that began after this monotonic time. If not, starts them. */
+bool probes_catch_up(struct probes *probes, int64_t since_ms);

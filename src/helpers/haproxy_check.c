@@ -16,6 +16,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/hidden_args.h"
+#include "base/root_only.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "helpers/daemon_check.h"
@@ -37,47 +38,16 @@ struct haproxy_check {
 	struct arena *arena;
 };
 
-/* Whether only root can change an absolute path or a directory above it. */
-static bool haproxy_check_is_root_owned(const char *path, struct arena *arena)
-{
-	char *part = arena_strdup(arena, path);
-	/* Others may add files to a sticky directory, but not replace root's. */
-	mode_t excuse = 0;
-	for (char *slash; (slash = strrchr(part, '/')) != NULL; excuse = S_ISVTX) {
-		struct stat info;
-		if (lstat(part, &info) == -1 || info.st_uid != 0)
-			return false;
-		if (!S_ISLNK(info.st_mode) && (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 &&
-		    (info.st_mode & excuse) == 0)
-			return false;
-		*slash = '\0';
-	}
-	return true;
-}
-
-/* The same of a path as it is named, and of where its links lead. */
-static bool haproxy_check_is_protected(const char *path, struct arena *arena)
-{
-	char other[PATH_MAX];
-	if (path[0] != '/') {
-		if (getcwd(other, sizeof(other)) == NULL)
-			return false;
-		path = arena_printf(arena, "%s/%s", other, path);
-	}
-	return haproxy_check_is_root_owned(path, arena) && realpath(path, other) != NULL &&
-	       haproxy_check_is_root_owned(other, arena);
-}
-
 static bool haproxy_check_are_protected(const struct names *files, struct arena *arena)
 {
 	bool all = true;
 	for (size_t i = 0; all && i < files->count; i++) {
 		glob_t found;
-		all = haproxy_check_is_protected(files->items[i], arena);
+		all = root_only_can_change(files->items[i], arena);
 		if (glob(arena_printf(arena, "%s/*.cfg", files->items[i]), 0, NULL, &found) != 0)
 			continue;
 		for (size_t k = 0; all && k < found.gl_pathc; k++)
-			all = haproxy_check_is_protected(found.gl_pathv[k], arena);
+			all = root_only_can_change(found.gl_pathv[k], arena);
 		globfree(&found);
 	}
 	return all;

@@ -13,6 +13,7 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "config/dependencies.h"
+#include "config/probe_settings.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/path/build.h"
 #include "diagnosis/wording/counted.h"
@@ -142,7 +143,19 @@ static void damaged_files_make_valid_documents(void **state)
 
 static void probes_and_needs_are_checked(void **state)
 {
-	static const char *const wrong[] = { "ftp://a/",
+	static const char *const wrong[] = { "file:///etc/passwd",
+					     "ftp://a/file",
+					     "imap://a/INBOX",
+					     "pop3://a/1",
+					     "ldap://a/dc=a??sub",
+					     "http://a/ login-file=x",
+					     "ldap://a login-file=x",
+					     "tcp://a:1 login-file=x",
+					     "imap://a to=b@c",
+					     "smtp://a to=b%0aDATA",
+					     "smtp://a tls=maybe",
+					     "exec:/bin/true",
+					     "web=exec:true",
 					     "http://me:pw@a/",
 					     "tcp://a",
 					     "http://:80/",
@@ -152,16 +165,16 @@ static void probes_and_needs_are_checked(void **state)
 					     "postgresql://me:pw@db",
 					     "postgresql://me@" };
 	struct arena *arena = arena_new();
-	struct network_probe probe;
+	struct probe_settings probe;
 	struct vec needs = { 0 };
 	struct error err;
-	assert_true(dependencies_read_probe("web = https://[::1]/x?a=b", arena, &probe, &err));
+	assert_true(probe_settings_read("web = https://[::1]/x?a=b", arena, &probe, &err));
 	assert_string_equal(probe.service, "web");
 	assert_string_equal(probe.url, "https://[::1]/x?a=b");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
-		assert_false(dependencies_read_probe(wrong[i], arena, &probe, &err));
-	assert_true(dependencies_read_probe("postgresql://app@[::1]/shop", arena, &probe, &err));
-	const struct probe_login login = dependencies_split_login(probe.url, arena);
+		assert_false(probe_settings_read(wrong[i], arena, &probe, &err));
+	assert_true(probe_settings_read("postgresql://app@[::1]/shop", arena, &probe, &err));
+	const struct probe_login login = probe_settings_split_login(probe.url, arena);
 	assert_string_equal(login.user, "app");
 	assert_string_equal(login.address, "[::1]:5432");
 	assert_string_equal(login.database, "shop");

@@ -55,6 +55,7 @@ struct child {
 	bool told_all; /* and has ended, as far as anybody cares */
 	bool acts;
 	bool outlives;
+	bool ends_group;
 	bool killed; /* by SIGKILL */
 	int in; /* -1: none */
 	struct bytes queued; /* for `in` */
@@ -305,6 +306,7 @@ struct child *child_start(struct io *io, const struct request *request, bool str
 				 .keeps_last_errors = request->keeps_last_errors,
 				 .acts = request->effect != EFFECT_READ,
 				 .outlives = request->outlives,
+				 .ends_group = request->ends_group,
 				 .in = -1,
 				 .sending = { .fd = -1 },
 				 .feed = { .fd = -1 },
@@ -424,7 +426,7 @@ void child_release(struct child *child)
 	if (child == NULL)
 		return;
 	struct io *io = child->io;
-	bool left_behind = child->exited && child->out.fd != -1 && !child->acts;
+	bool left_behind = (child->out.fd != -1 || child->ends_group) && !child->acts;
 	child->owner = NULL;
 	timer_stop(&child->timer);
 	watch_del(io, &child->sending);

@@ -10,57 +10,17 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
-#include <unistd.h>
-
-#include <curl/curl.h>
 
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/io/io_job.h"
+#include "base/io/libcurl.h"
 #include "base/io/list.h"
 #include "base/io/resolve.h"
 #include "base/io/url.h"
 #include "base/io/wait.h"
-#include "base/library.h"
 #include "base/mem.h"
-#include "base/program.h"
 #include "base/size.h"
-
-/* libcurl is loaded when the first URL is read: it brings thirty libraries, which are two thirds of the time in which
- * holter starts and a third of its memory, and most clusters are read without it. Its functions are called as
- * curl->easy_init() and so on. */
-#define CURL_FUNCTIONS(F) \
-	F(curl_, easy_cleanup) \
-	F(curl_, easy_getinfo) \
-	F(curl_, easy_init) \
-	F(curl_, easy_setopt) \
-	F(curl_, easy_strerror) \
-	F(curl_, global_cleanup) \
-	F(curl_, global_init) \
-	F(curl_, multi_add_handle) \
-	F(curl_, multi_assign) \
-	F(curl_, multi_cleanup) \
-	F(curl_, multi_info_read) \
-	F(curl_, multi_init) \
-	F(curl_, multi_remove_handle) \
-	F(curl_, multi_setopt) \
-	F(curl_, multi_socket_action) \
-	F(curl_, multi_strerror) \
-	F(curl_, slist_append) \
-	F(curl_, slist_free_all)
-
-struct curl {
-	CURL_FUNCTIONS(LIBRARY_MEMBER)
-};
-
-static const struct curl *curl_load(struct error *err)
-{
-	/* As Debian calls the builds with OpenSSL and with GnuTLS; elsewhere there is the first alone. */
-	static const char *const files[] = { "libcurl.so.4", "libcurl-gnutls.so.4", NULL };
-	static const char *const functions[] = { CURL_FUNCTIONS(LIBRARY_SYMBOL) NULL };
-	static struct curl table;
-	return library_load("libcurl", files, functions, &table, err);
-}
 
 /* Of a connection that stays, and on which little comes. */
 #define SMALL_BUFFER 4096
@@ -68,7 +28,7 @@ static const struct curl *curl_load(struct error *err)
 /* The least that libcurl accepts. It sends a request over TLS through this buffer, and keeps it until the transfer ends. */
 #define SMALL_UPLOAD_BUFFER 16384L
 
-static const struct curl *curl; /* loaded by the check of the first request */
+static const struct libcurl *curl; /* loaded by the check of the first request */
 
 /* All transfers of an engine. */
 struct http {
@@ -109,7 +69,7 @@ static bool http_check(const struct request *request, struct error *err)
 	struct url_target target;
 	if (request->target == NULL)
 		return error_set(err, "the request has no URL");
-	curl = curl_load(err);
+	curl = libcurl_load(err);
 	return curl != NULL && url_parse(request->target, &target, err);
 }
 
@@ -356,59 +316,17 @@ void http_free(struct http *http)
 	curl->global_cleanup();
 }
 
-/* The static tarball has Debian's libcurl, which knows only the first of these. */
-static const char *http_find_ca_bundle(void)
+static bool set_transfer(struct transfer *transfer)
 {
-	static const char *const paths[] = { "/etc/ssl/certs/ca-certificates.crt",
-					     "/etc/pki/tls/certs/ca-bundle.crt",
-					     "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
-					     "/etc/ssl/ca-bundle.pem", NULL };
-	const char *const *path = paths;
-	while (*path != NULL && access(*path, R_OK) == -1)
-		path++;
-	return *path != NULL ? *path : paths[0];
-}
-
-static bool set_security(CURL *easy, const struct request *request)
-{
-	bool good = true;
-	long verify = request->tls_insecure ? 0 : 1;
-	good &= curl->easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, verify) == CURLE_OK;
-	good &= curl->easy_setopt(easy, CURLOPT_SSL_VERIFYHOST, verify * 2) == CURLE_OK;
-	if (request->ca_file != NULL) { /* this one and not the system's too */
-		good &= curl->easy_setopt(easy, CURLOPT_CAINFO, request->ca_file) == CURLE_OK;
-		good &= curl->easy_setopt(easy, CURLOPT_CAPATH, NULL) == CURLE_OK;
-	} else if (program_bundle() != NULL) {
-		good &= curl->easy_setopt(easy, CURLOPT_CAINFO, http_find_ca_bundle()) == CURLE_OK;
-	}
-	if (request->cert != NULL)
-		good &= curl->easy_setopt(easy, CURLOPT_SSLCERT, request->cert) == CURLE_OK;
-	if (request->key != NULL)
-		good &= curl->easy_setopt(easy, CURLOPT_SSLKEY, request->key) == CURLE_OK;
-	/* Without a passphrase the TLS library would ask for one on the terminal, and wait. */
-	if (request->cert != NULL)
-		good &= curl->easy_setopt(easy, CURLOPT_KEYPASSWD, "") == CURLE_OK;
-	if (request->user != NULL) {
-		good &= curl->easy_setopt(easy, CURLOPT_HTTPAUTH, CURLAUTH_BASIC) == CURLE_OK;
-		good &= curl->easy_setopt(easy, CURLOPT_USERNAME, request->user) == CURLE_OK;
-	}
-	if (request->user != NULL && request->password != NULL)
-		good &= curl->easy_setopt(easy, CURLOPT_PASSWORD, request->password) == CURLE_OK;
+	CURL *easy = transfer->easy;
+	const struct request *request = transfer->job->request;
+	bool good = libcurl_set_up(easy, request);
 #if LIBCURL_VERSION_NUM >= 0x075500
 	good &= curl->easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https") == CURLE_OK;
 #else
 	good &= curl->easy_setopt(easy, CURLOPT_PROTOCOLS, CURLPROTO_HTTP | CURLPROTO_HTTPS) ==
 		CURLE_OK;
 #endif
-	return good;
-}
-
-static bool set_transfer(struct transfer *transfer)
-{
-	CURL *easy = transfer->easy;
-	const struct request *request = transfer->job->request;
-	bool good = set_security(easy, request);
-	good &= curl->easy_setopt(easy, CURLOPT_URL, request->target) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_PRIVATE, transfer) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_ERRORBUFFER, transfer->error) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_HEADERFUNCTION, take_header) == CURLE_OK;
@@ -416,9 +334,6 @@ static bool set_transfer(struct transfer *transfer)
 	good &= curl->easy_setopt(easy, CURLOPT_WRITEFUNCTION, take_data) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_WRITEDATA, transfer) == CURLE_OK;
 	good &= curl->easy_setopt(easy, CURLOPT_OPENSOCKETFUNCTION, open_socket) == CURLE_OK;
-	good &= curl->easy_setopt(easy, CURLOPT_USERAGENT, PACKAGE "/" VERSION) == CURLE_OK;
-	good &= curl->easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L) == CURLE_OK;
-	good &= curl->easy_setopt(easy, CURLOPT_NOSIGNAL, 1L) == CURLE_OK;
 	if (request->is_probe) {
 		good &= curl->easy_setopt(easy, CURLOPT_FRESH_CONNECT, 1L) == CURLE_OK;
 		good &= curl->easy_setopt(easy, CURLOPT_FORBID_REUSE, 1L) == CURLE_OK;
@@ -430,8 +345,6 @@ static bool set_transfer(struct transfer *transfer)
 	if (request->endless)
 		curl->easy_setopt(easy, CURLOPT_UPLOAD_BUFFERSIZE, SMALL_UPLOAD_BUFFER);
 #endif
-	/* The environment's proxies are for the outside world. */
-	good &= curl->easy_setopt(easy, CURLOPT_PROXY, "") == CURLE_OK;
 	return good;
 }
 

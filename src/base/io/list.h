@@ -49,7 +49,7 @@ extern const struct job_kind socket_kind;
 /* A file, or standard input, read to its end. */
 extern const struct job_kind file_kind;
 
-/* One GET, by libcurl on the engine's loop. http.c is the only file that knows libcurl. */
+/* One GET, by libcurl on the engine's loop. */
 extern const struct job_kind http_kind;
 
 /* Closes the connections that were kept for the next request. No job may be left. NULL is fine. */

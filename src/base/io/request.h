@@ -68,6 +68,7 @@ struct request {
 	bool keeps_last_errors; /* of a long standard error, instead of the first */
 	bool inherits_access; /* it is a holter, so it waits for our first logins (base/io/host_access.h) */
 	bool has_no_terminal; /* it cannot open /dev/tty */
+	bool ends_group; /* what it leaves running in its process group ends with it */
 
 	/* With `inherits_access`: the hosts whose sudo password it gets (base/io/password_loan.h). */
 	const char *const *logins;

@@ -73,8 +73,7 @@ static int run_in_terminal_start(char *const *argv, int words_fd, int loan, pid_
 	posix_spawnattr_t attributes;
 	sigset_t all;
 	sigset_t none;
-	/* An installed program may have been replaced meanwhile. */
-	const char *self = program_bundle() == NULL ? "/proc/self/exe" : program_self();
+	const char *self = program_running_file();
 	sigfillset(&all);
 	sigemptyset(&none);
 	int rc = posix_spawn_file_actions_init(&files);

@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "base/find_text.h"
 #include "base/same.h"
+#include "base/scheme.h"
 #include "base/text.h"
 #include "diagnosis/path/graph.h"
 #include "diagnosis/rules/context.h"
@@ -639,12 +640,17 @@ void rule_resource_dead(struct rule_context *ctx)
 
 static const struct remedy_step *vip_holders_probe_step(struct rule_context *ctx, const char *url)
 {
-	if (text_has_prefix(url, "postgresql:"))
-		return rules_look(ctx, "pg_isready", "--dbname", url);
-	if (text_has_prefix(url, "http"))
-		return rules_look(ctx, "curl", "-i", url, "--max-time", TOOL_TIMEOUT_S);
-	return rules_look(ctx, "curl", "-v", "--max-time", "2",
-			  rules_words(ctx, "telnet", url + strcspn(url, ":")));
+	const struct scheme *scheme = scheme_of_url(url);
+	/* A recording of a later release can have another scheme. */
+	switch (scheme == NULL ? SCHEME_COMMAND : scheme->protocol) {
+	case SCHEME_POSTGRESQL: return rules_look(ctx, "pg_isready", "--dbname", url);
+	case SCHEME_HTTP: return rules_look(ctx, "curl", "-i", url, "--max-time", TOOL_TIMEOUT_S);
+	case SCHEME_TCP:
+		return rules_look(ctx, "curl", "-v", "--max-time", "2",
+				  rules_words(ctx, "telnet", url + strcspn(url, ":")));
+	case SCHEME_COMMAND: return NULL;
+	default: return rules_look(ctx, "curl", "-v", url, "--max-time", TOOL_TIMEOUT_S);
+	}
 }
 
 void rule_probe_failed(struct rule_context *ctx)
@@ -652,7 +658,10 @@ void rule_probe_failed(struct rule_context *ctx)
 	const struct network *network = network_of(ctx->cluster);
 	for (size_t i = 0; i < network->probe_count; i++) {
 		const struct network_probe *probe = &network->probes[i];
-		if ((probe->works == TRI_TRUE && !probe->is_intermittent) || probe->reason == NULL)
+		const struct network_probe *failed =
+			network_find_failed_probe(network, probe->service);
+		/* A service has one such problem, so a warning or an unknown must not hide a failure. */
+		if (probe->reason == NULL || (failed != NULL && failed != probe))
 			continue;
 		const struct entity about = { .kind = ENTITY_BACKEND,
 					      .name = probe->service,
@@ -673,10 +682,15 @@ void rule_probe_failed(struct rule_context *ctx)
 			p->statement.verb = VERB_CANNOT;
 			p->statement.state = "be probed";
 			p->statement.why = p->statement.whys = NULL;
-		} else if (probe->works == TRI_TRUE) {
+		} else if (probe->is_intermittent) {
 			grade_note(p, GRADE_PARTIAL);
 			p->kind = PROBLEM_LESS;
 			p->statement.state = "failing intermittently";
+		} else if (probe->works == TRI_TRUE) {
+			grade_note(p, GRADE_SERVED);
+			p->kind = PROBLEM_RISK;
+			p->statement.state = "up, but its probe warns";
+			p->statement.why = p->statement.whys = NULL;
 		}
 		const uint32_t hop = hops_lookup(ctx, HOP_PROBE, probe->url);
 		hops_attach(ctx, p, hop);

@@ -16,6 +16,7 @@
 #include "base/map.h"
 #include "base/num.h"
 #include "base/same.h"
+#include "base/scheme.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "model/cluster.h"
@@ -577,9 +578,8 @@ const char *network_find_backend(const struct network *network, const char *addr
 
 static int network_default_port(const char *url)
 {
-	if (text_has_prefix(url, "postgresql:"))
-		return profile_of_unit("postgresql")->ports[0];
-	return text_has_prefix(url, "https:") ? 443 : 80;
+	const struct scheme *scheme = scheme_of_url(url);
+	return scheme == NULL ? 0 : scheme->port;
 }
 
 /* HOST or HOST:PORT. */
@@ -589,7 +589,7 @@ static const char *network_url_authority(const char *url, struct arena *arena)
 	const char *start = slashes == NULL ? url : slashes + strlen("://");
 	if (start[strcspn(start, "@/")] == '@')
 		start += strcspn(start, "@") + 1;
-	return arena_strndup(arena, start, strcspn(start, "/"));
+	return arena_strndup(arena, start, strcspn(start, "/#"));
 }
 
 /* The address is NULL for a host name. */
@@ -632,13 +632,17 @@ bool network_is_probe_bound(const struct network *network, const struct network_
 const struct network_probe *network_find_failed_probe(const struct network *network,
 						      const char *service)
 {
+	const struct network_probe *intermittent = NULL;
 	for (size_t i = 0; i < network->probe_count; i++) {
 		const struct network_probe *probe = &network->probes[i];
-		if (same_text(probe->service, service) &&
-		    (probe->works == TRI_FALSE || probe->is_intermittent))
+		if (!same_text(probe->service, service))
+			continue;
+		if (probe->works == TRI_FALSE)
 			return probe;
+		if (probe->is_intermittent)
+			intermittent = probe;
 	}
-	return NULL;
+	return intermittent;
 }
 
 const struct network_endpoint *network_find_bind(const struct network *network, const char *backend)
