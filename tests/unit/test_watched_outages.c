@@ -61,6 +61,47 @@ static void a_sample_that_only_lags_behind_a_recovery_leaves_nothing_unknown(voi
 	availability_done(&availability);
 }
 
+/* The unreached time of an outage from 110s to 130s that no state shows, and whose incident has had
+ * 80 failed requests. */
+static int64_t unreached_ms(bool is_watched)
+{
+	struct availability availability = { .begun_ms = 100000 };
+	sample(&availability, 100, AVAILABILITY_UP);
+	availability_end(&availability, 200000);
+
+	struct service_cost cost = { .service = "web",
+				     .was_down = true,
+				     .failed_requests = 80,
+				     .down_from_ms = 110000,
+				     .down_to_ms = CLOCK_END_MS };
+	struct vec entries = { 0 };
+	VEC_ADD(&entries, struct incident_log_entry, .id = "an-id", .what = "web failed",
+		.from_ms = 110000, .to_ms = CLOCK_UNKNOWN, .services = { &cost.service, 1 },
+		.costs = &cost);
+	struct incident_log recorded = { 0 };
+	if (is_watched)
+		incident_log_note(&recorded, 114000, &entries);
+	cost.down_to_ms = 130000;
+	incident_log_note(&recorded, 130000, &entries);
+	watched_outages_apply(&availability, &availability.blind, &recorded);
+
+	const struct availability_entity *web =
+		availability_find(&availability, AVAILABILITY_SERVICE, "web");
+	assert_int_equal(availability_lost_ms(web, false), 20000);
+	const int64_t ms = availability_unreached_ms(web);
+	incident_log_done(&recorded);
+	vec_done(&entries);
+	availability_done(&availability);
+	return ms;
+}
+
+static void requests_that_haproxy_has_counted_are_not_also_estimated(void **state)
+{
+	assert_int_equal(unreached_ms(true), 0);
+	/* An outage between two polls leaves only a lull. */
+	assert_int_equal(unreached_ms(false), 20000);
+}
+
 static void a_group_is_left_out_only_beside_its_own_backend(void **state)
 {
 	const struct outage outages[] = {
@@ -89,6 +130,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_time_between_losing_sight_and_the_next_sample_is_unknown),
 		cmocka_unit_test(a_sample_that_only_lags_behind_a_recovery_leaves_nothing_unknown),
+		cmocka_unit_test(requests_that_haproxy_has_counted_are_not_also_estimated),
 		cmocka_unit_test(a_group_is_left_out_only_beside_its_own_backend),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

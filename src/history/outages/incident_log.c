@@ -189,8 +189,10 @@ static void incident_log_note_outage(struct incident_log *incident_log,
 	outage->was_down |= cost->was_down && cost->spared_ms == 0;
 	outage->to_ms = cost->down_to_ms;
 	outage->is_open = cost->down_to_ms >= CLOCK_END_MS;
-	if (outage->is_open)
+	if (outage->is_open) {
+		outage->is_counted |= cost->failed_requests > 0;
 		VEC_PUSH(&incident_log->open_outages, size_t, index);
+	}
 	/* What the incident has learned since also holds for its earlier outages. */
 	const bool is_certain =
 		(cost->was_down || cost->failed_requests > 0) && !entry->is_withdrawn;

@@ -50,6 +50,7 @@ struct incident_log_outage {
 	bool is_open; /* its end was not recorded */
 	bool is_planned; /* as its incident */
 	bool was_down; /* else it stands for a share of failed requests */
+	bool is_counted; /* requests failed while it was watched, so clients reached HAProxy */
 	bool is_certain; /* else it was only inferred, or no incident had it */
 	size_t earlier; /* the service's outage before it, or MAP_NONE */
 };

@@ -22,9 +22,9 @@
 
 /* The estimate that shares the most time with a recorded outage. It knows what the record lacks,
  * such as whether an operator asked for it. Without one, the result has no cause. */
-static struct availability_outage watched_outages_describe(const struct vec *estimates,
-							   const struct availability_unknown *time,
-							   bool was_down)
+static struct availability_outage
+watched_outages_describe(const struct vec *estimates, const struct availability_unknown *time,
+			 const struct incident_log_outage *recorded)
 {
 	struct availability_outage found = { .is_unlogged = true };
 	struct availability_outage *best = &found;
@@ -45,7 +45,7 @@ static struct availability_outage watched_outages_describe(const struct vec *est
 	found.reached_ms = reached_ms;
 	/* A state would show an outage that HAProxy has seen, and a share is what it has counted. */
 	if (most_ms <= 0 || found.counts_len > 0) {
-		found.is_unreached = was_down;
+		found.is_unreached = recorded->was_down && !recorded->is_counted;
 		found.reached_ms = 0;
 	}
 	found.from_ms = time->from_ms;
@@ -129,7 +129,7 @@ static void watched_outages_add(struct walk *w, const struct incident_log_outage
 	availability_subtract(&whole, w->gaps, &parts);
 	VEC_FOREACH (const struct availability_unknown, part, &parts) {
 		struct availability_outage outage =
-			watched_outages_describe(&w->service->outages, part, recorded->was_down);
+			watched_outages_describe(&w->service->outages, part, recorded);
 		if (!watched_outages_is_confirmed(recorded, &outage))
 			continue;
 		outage.incident = recorded->id;
