@@ -381,6 +381,41 @@ static void failed_handshakes_count_if_they_last(void **state)
 	}
 }
 
+/* A detector that has learned these rates, each by the minute. */
+static struct shortfall_detector learn(const struct shortfall_rules *rules, int64_t good,
+				       int64_t port_checks)
+{
+	struct shortfall_detector detector = { 0 };
+	shake(&detector, rules, good, port_checks, 600);
+	return detector;
+}
+
+static void successes_that_stop_among_port_checks_warn_without_a_cause(void **state)
+{
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	/* The port checks are rare by chance, so the clients' failures are hardly a surplus. */
+	struct shortfall_detector detector = learn(&rules, 60, 90);
+	shake(&detector, &rules, 0, 105, 24);
+	assert_int_equal(detector.verdict.level, SEVERITY_WARNING);
+	assert_true(detector.is_ambiguous);
+
+	/* If the clients have only left, the warning ends, and does not return. */
+	shake(&detector, &rules, 0, 90, 50);
+	for (int i = 0; i < 300; i++) {
+		assert_int_equal(detector.verdict.level, SEVERITY_OK);
+		shake(&detector, &rules, 0, 90, 4);
+	}
+
+	/* These port checks are too few to hide so many clients. */
+	detector = learn(&rules, 300, 90);
+	for (int i = 0; i < 300; i++) {
+		shake(&detector, &rules, 0, 90, 4);
+		assert_int_equal(detector.verdict.level, SEVERITY_OK);
+	}
+}
+
 static void a_single_check_needs_missing_successes_only_for_what_scans_cause(void **state)
 {
 	for (int is_common = 0; is_common <= 1; is_common++) {
@@ -578,6 +613,7 @@ int main(void)
 		cmocka_unit_test(a_day_of_bursty_errors_is_calm),
 		cmocka_unit_test(a_day_of_knocks_and_scans_is_calm),
 		cmocka_unit_test(failed_handshakes_count_if_they_last),
+		cmocka_unit_test(successes_that_stop_among_port_checks_warn_without_a_cause),
 		cmocka_unit_test(a_single_check_needs_missing_successes_only_for_what_scans_cause),
 		cmocka_unit_test(a_long_poll_warns_only_if_its_failures_go_on),
 		cmocka_unit_test(a_heavy_scan_hides_no_outage),

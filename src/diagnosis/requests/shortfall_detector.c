@@ -62,6 +62,14 @@ static double shortfall_unexplained(const struct shortfall_state *s, struct requ
 	return shortfall_missing(s, sum) - shortfall_unusual(s, sum) / HALF;
 }
 
+/* Whether the refusals are too few to be those of the missing clients and the port checks together.
+ * Only that shows that the clients have left: chance can take the place of any surplus. */
+static bool shortfall_clients_left(const struct shortfall_state *s, struct request_sum sum)
+{
+	const double due = shortfall_missing(s, sum) + shortfall_port_checks(s) * (double)sum.ms;
+	return request_sum_surprise(fmin((double)sum.failed, due), due) >= EVIDENCE_WEAK;
+}
+
 /* The evidence that successes have become rarer. The rate's own error weighs more in a long sum. */
 static double shortfall_weigh(const struct shortfall_state *s, struct request_sum sum)
 {
@@ -172,6 +180,18 @@ static enum severity shortfall_prove_dry(const struct shortfall_state *s,
 							       : SEVERITY_WARNING;
 }
 
+/* Whether successes have stopped, and port checks may be hiding the clients' failed handshakes. A
+ * first check knows the rate too poorly, and after FLOOD_MS, the lull itself lowers it. */
+static bool shortfall_may_be_hidden(const struct shortfall_state *s,
+				    const struct shortfall_rules *rules)
+{
+	const struct request_sum run = s->runs[RUN_UNSERVED];
+	return rules->refusal.kind == REFUSAL_HANDSHAKE && rules->pace != DETECTOR_ONCE &&
+	       run.failed >= ALARM_LEAST && run.ms >= BURST_MS && run.ms < FLOOD_MS &&
+	       shortfall_missing(s, run) >= ALARM_LEAST + shortfall_noise(s, run) / HALF &&
+	       !shortfall_clients_left(s, run);
+}
+
 /* The level that failed handshakes prove by lasting. Clients may be too few to be missed, or retry
  * until they succeed, and then only time tells a fault from a scan. */
 static enum severity shortfall_prove_flood(const struct shortfall_state *s,
@@ -259,14 +279,15 @@ static bool shortfall_is_served(const struct shortfall_state *s, const struct re
 }
 
 /* Whether an alarm's clients have left. Beside port checks, the refusals of a quiet service are too
- * few to stand out within a minute, but they still make up for its missing successes, unless the port
- * checks have been rare by chance. */
+ * few to stand out within a minute, but they still make up for its missing successes. */
 static bool shortfall_is_abandoned(const struct shortfall_state *s)
 {
 	const struct request_sum idle = s->alarm.idle;
+	/* Nothing arrives during a failover, but the refusals since then can show the clients. */
+	const struct request_sum dry = s->runs[RUN_DRY];
 	return detector_has_expired(&s->alarm, s->runs[RUN_DIP]) &&
 	       (shortfall_missing(s, idle) < ALARM_LEAST ||
-		shortfall_unexplained(s, idle) > ALARM_LEAST + shortfall_noise(s, idle) / HALF);
+		(shortfall_clients_left(s, idle) && shortfall_missing(s, dry) < ALARM_LEAST));
 }
 
 /* Learns from a poll, unless a fault may be in it. */
@@ -330,7 +351,8 @@ static void shortfall_conclude(struct shortfall_detector *d, enum detector_pace 
 	const struct request_sum dip = s->runs[RUN_DIP];
 	const bool is_outage = s->alarm.level == SEVERITY_CRITICAL;
 	d->verdict = detector_conclude(&s->alarm, dip, is_outage, pace);
-	d->is_ambiguous = shortfall_weigh(s, dip) < EVIDENCE_HINT;
+	d->is_ambiguous = shortfall_weigh(s, dip) < EVIDENCE_HINT ||
+			  shortfall_unusual(s, dip) < shortfall_noise(s, dip) / HALF;
 	d->unusual_rate = shortfall_unusual(s, dip) / (double)MAX(dip.ms, 1);
 	d->has_onset = dry.failed >= FEW_LEAST && dry.ms < CLOCK_MINUTE_MS &&
 		       shortfall_unusual(s, dry) > HALF * (double)dry.failed;
@@ -400,6 +422,8 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 	if (shortfall_proves_dip(s, refusal))
 		shortfall_raise(s, SEVERITY_WARNING, RUN_DIP);
 	shortfall_raise(s, shortfall_prove_flood(s, rules), RUN_FLOOD);
+	if (shortfall_may_be_hidden(s, rules))
+		shortfall_raise(s, SEVERITY_WARNING, RUN_UNSERVED);
 	if (rules->pace == DETECTOR_CONTINUOUS && !rules->is_unused)
 		shortfall_learn_late(s, unserved, increase, refusal);
 	else
@@ -414,8 +438,12 @@ void shortfall_detector_add(struct shortfall_detector *d, struct request_sum inc
 		s->alarm.usual = dip;
 		s->recent = (struct recent_requests){ 0 };
 	}
-	if (is_usual || shortfall_is_abandoned(s))
+	if (is_usual || shortfall_is_abandoned(s)) {
+		/* The rest of the same lull must not raise the alarm again. */
+		const struct request_sum lull = s->runs[RUN_UNSERVED];
 		shortfall_detector_close(d);
+		s->runs[RUN_UNSERVED] = lull;
+	}
 	const enum severity unused = shortfall_grade_unused(s, rules, shown);
 	if (unused > d->verdict.level) {
 		d->verdict.level = unused;
