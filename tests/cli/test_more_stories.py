@@ -24,6 +24,12 @@ RARE = {
     "a VIP's restart between two polls is charged to a healthy service": 160001025,
     "an outage is dated well before its first frame": 160001402,
     "a VIP is down for seconds, soon after another outage and a restart of holter": 170000023,
+    "port checks are rare by chance throughout a quiet TLS outage": 160207693,
+    "port checks are rare by chance as a quiet TLS outage begins": 160191671,
+    "the last host dies as a reload hides the servers of the first": 160190290,
+    "servers die long after a node was fenced": 160201599,
+    "a backend goes down again while its incident is open for another": 160201896,
+    "access is lost long after a node was fenced": 160209398,
 }
 
 
@@ -41,6 +47,10 @@ class MoreStories(SeedRanges):
         for kind, seed in RARE.items():
             with self.subTest(kind):
                 self.assertEqual(play("--mixed", str(seed)), "0 of 1 stories failed\n")
+
+    def test_a_failover_does_not_end_a_tls_outage_among_port_checks(self):
+        for seed in "310001403", "310002129":
+            self.assertEqual(play("--mixed", "--variant=quiet-tls", seed), "0 of 1 stories failed\n")
 
     def test_only_a_brief_outage_ends_before_40_successes(self):
         def recovery_s(*events):

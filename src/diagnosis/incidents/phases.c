@@ -202,14 +202,25 @@ static bool phases_is_elsewhere(const struct problem *now, const struct problem 
 	       !same_text(now->about.node, known->reason->node);
 }
 
+/* Whether the cause's clients were failing at the last update. A backend's incident can stay open
+ * for the clients of another. */
+static bool phases_was_failing(const struct incident_update *update, const struct live_incident *it)
+{
+	return it->phase == LIVE_FAILING && it->health > HEALTH_RECOVERING &&
+	       (it->location.at.kind != ENTITY_BACKEND ||
+		live_incidents_level(update->before, it->location.at.name) != NULL);
+}
+
 /* Whether the cause has been seen, and stated, all along. It may have missed a poll, or more while
  * its clients kept failing or reloads followed each other. */
-static bool phases_has_stood(const struct incident_update *update, const struct live_incident *it)
+static bool phases_has_stood(const struct incident_update *update,
+			     const struct incident_draft *draft)
 {
+	const struct live_incident *it = &draft->it;
 	const int64_t missed_ms = it->cause_gone_ms >= 0 ? it->cause_gone_ms : it->empty_ms;
-	if (!update->is_continuous || it->seen_ms == update->now_ms || headline_is_recovery(it))
+	if (!update->is_continuous || draft->is_new || headline_is_recovery(it))
 		return false;
-	return missed_ms < 0 || (it->phase == LIVE_FAILING && it->health > HEALTH_RECOVERING) ||
+	return missed_ms < 0 || phases_was_failing(update, it) ||
 	       incident_is_within(update, missed_ms, 2 * update->hold_ms) ||
 	       phases_is_recounting(update, &it->cause, 2 * update->hold_ms);
 }
@@ -217,15 +228,18 @@ static bool phases_has_stood(const struct incident_update *update, const struct 
 /* Since when the lead's line has been true. HAProxy forgets that when it is reloaded, so a statement
  * that holter has watched all along keeps its time. */
 static int64_t phases_date_cause(const struct incident_update *update,
-				 const struct live_incident *it, const struct incident_root *lead,
+				 const struct incident_draft *draft,
+				 const struct incident_root *lead,
 				 const struct statement *statement)
 {
+	const struct live_incident *it = &draft->it;
 	const struct problem *p = lead->problem;
 	const struct problem *known = &it->cause;
 	const int64_t since_ms = age_of_line(update->problems, lead->index).since_ms;
 	if (update->before == NULL)
 		return since_ms;
-	if (phases_has_stood(update, it) && phases_is_cause(it, lead) && !p->over && !known->over) {
+	if (phases_has_stood(update, draft) && phases_is_cause(it, lead) && !p->over &&
+	    !known->over) {
 		if (phases_extent(statement) > phases_extent(&known->statement))
 			return update->now_ms;
 		if (phases_extent(statement) == phases_extent(&known->statement) &&
@@ -238,9 +252,10 @@ static int64_t phases_date_cause(const struct incident_update *update,
 	return history_seen_ms(update->history, p->code, p->subject) < 0 ? update->now_ms : -1;
 }
 
-static void phases_set_cause(const struct incident_update *update, struct live_incident *it,
+static void phases_set_cause(const struct incident_update *update, struct incident_draft *draft,
 			     const struct incident_root *lead)
 {
+	struct live_incident *it = &draft->it;
 	const struct problems *problems = update->problems;
 	const struct problem known = it->cause;
 	const struct fault_location was = it->location;
@@ -250,7 +265,7 @@ static void phases_set_cause(const struct incident_update *update, struct live_i
 		it->active_ms = update->now_ms;
 	const size_t line = MIN(problem_group_leader(problems, lead->index), lead->index);
 	const struct statement *statement = problem_statement(problems, line);
-	const int64_t since_ms = phases_date_cause(update, it, lead, statement);
+	const int64_t since_ms = phases_date_cause(update, draft, lead, statement);
 	it->cause = *lead->problem;
 	it->location = lead->location;
 	it->cause_gone_ms = -1;
@@ -348,11 +363,16 @@ static bool phases_is_spreading(const struct incident_update *update,
 		       : draft->down.count > 0;
 }
 
-/* Whether each service that the incident names or has hit is served, whatever else may affect it. */
+/* Whether each service that the incident names, has touched or has hit is served, whatever else may
+ * affect it. A host's problem also disappears when the last servers of its backends go down. */
 static bool phases_are_clients_served(const struct incident_update *update,
 				      const struct incident_draft *draft)
 {
 	const struct live_incident *it = &draft->it;
+	for (size_t i = 0; i < it->touched.count; i++) {
+		if (incident_is_failing(update, draft, it->touched.items[i].name))
+			return false;
+	}
 	return !draft->does_harm && costs_are_served(update, draft) &&
 	       !incident_is_failing(update, draft, it->location.at.name) &&
 	       !incident_is_failing(update, draft, text_or(it->cause.statement.name, ""));
@@ -369,7 +389,7 @@ static void phases_explain(const struct incident_update *update, struct incident
 	it->lead = lead == NULL ? PROBLEM_NO_CAUSE : lead->index;
 	it->is_waiting = phases_is_aftermath(update, draft, lead);
 	if (lead != NULL && !it->is_waiting && phases_replaces_cause(update, draft, lead))
-		phases_set_cause(update, it, lead);
+		phases_set_cause(update, draft, lead);
 	else if (it->cause_gone_ms < 0)
 		it->active_ms = it->cause_gone_ms = update->now_ms;
 	/* A second outage is a fault of its own, unless it is the restart that repairs the first. */
@@ -486,9 +506,10 @@ static void phases_grade(const struct incident_update *update, struct incident_d
 }
 
 /* The fault is back, or one of its former problems is. */
-static void phases_reopen(const struct incident_update *update, struct live_incident *it,
-			  const struct incident_root *root)
+static void phases_reopen(const struct incident_update *update, struct incident_draft *draft)
 {
+	struct live_incident *it = &draft->it;
+	const struct incident_root *root = draft->first;
 	it->phase = LIVE_RECOVERING;
 	it->ended_ms = -1;
 	if (root->location.is_passing || !claim_is_same_location(&it->location, &root->location))
@@ -497,14 +518,14 @@ static void phases_reopen(const struct incident_update *update, struct live_inci
 	it->has_main_cause = false;
 	it->rose_ms = it->active_ms = update->now_ms;
 	it->location = root->location; /* the last reason may not be this one's */
-	phases_set_cause(update, it, root);
+	phases_set_cause(update, draft, root);
 }
 
 void phases_advance(struct incident_update *update, struct incident_draft *draft)
 {
 	struct live_incident *it = &draft->it;
 	if (it->phase == LIVE_OVER && draft->first != NULL)
-		phases_reopen(update, it, draft->first);
+		phases_reopen(update, draft);
 	it->lead = PROBLEM_NO_CAUSE;
 	if (it->phase == LIVE_OVER) {
 		it->down = it->failing = (struct names){ 0 };
