@@ -62,12 +62,12 @@ static double shortfall_unexplained(const struct shortfall_state *s, struct requ
 	return shortfall_missing(s, sum) - shortfall_unusual(s, sum) / HALF;
 }
 
-/* Whether the refusals are too few to be those of the missing clients and the port checks together.
- * Only that shows that the clients have left: chance can take the place of any surplus. */
-static bool shortfall_clients_left(const struct shortfall_state *s, struct request_sum sum)
+/* The evidence that clients have left: the refusals are too few to be theirs and the port checks'
+ * together. The lack of a surplus shows nothing, since the port checks can be rare by chance. */
+static double shortfall_weigh_leaving(const struct shortfall_state *s, struct request_sum sum)
 {
 	const double due = shortfall_missing(s, sum) + shortfall_port_checks(s) * (double)sum.ms;
-	return request_sum_surprise(fmin((double)sum.failed, due), due) >= EVIDENCE_WEAK;
+	return request_sum_surprise(fmin((double)sum.failed, due), due);
 }
 
 /* The evidence that successes have become rarer. The rate's own error weighs more in a long sum. */
@@ -189,7 +189,7 @@ static bool shortfall_may_be_hidden(const struct shortfall_state *s,
 	return rules->refusal.kind == REFUSAL_HANDSHAKE && rules->pace != DETECTOR_ONCE &&
 	       run.failed >= ALARM_LEAST && run.ms >= BURST_MS && run.ms < FLOOD_MS &&
 	       shortfall_missing(s, run) >= ALARM_LEAST + shortfall_noise(s, run) / HALF &&
-	       !shortfall_clients_left(s, run);
+	       shortfall_weigh_leaving(s, run) < EVIDENCE_WEAK;
 }
 
 /* The level that failed handshakes prove by lasting. Clients may be too few to be missed, or retry
@@ -287,7 +287,8 @@ static bool shortfall_is_abandoned(const struct shortfall_state *s)
 	const struct request_sum dry = s->runs[RUN_DRY];
 	return detector_has_expired(&s->alarm, s->runs[RUN_DIP]) &&
 	       (shortfall_missing(s, idle) < ALARM_LEAST ||
-		(shortfall_clients_left(s, idle) && shortfall_missing(s, dry) < ALARM_LEAST));
+		(shortfall_weigh_leaving(s, idle) >= EVIDENCE_FAIR &&
+		 shortfall_missing(s, dry) < ALARM_LEAST));
 }
 
 /* Learns from a poll, unless a fault may be in it. */
