@@ -14,7 +14,7 @@ void percent_append(struct bytes *out, struct slice text, const char *plain)
 {
 	for (size_t i = 0; i < text.len; i++) {
 		const char c = text.s[i];
-		if (ascii_is_alnum(c) || memchr(plain, c, strlen(plain)) != NULL)
+		if (ascii_is_alnum(c) || (c != '\0' && strchr(plain, c) != NULL))
 			bytes_append(out, &c, 1);
 		else
 			bytes_printf(out, "%%%02X", (unsigned char)c);
