@@ -576,6 +576,40 @@ static void add_operation(void *user, const struct recorded_operation *operation
 	assert_int_equal(operation->took_ms, 350);
 }
 
+/* The size of a recording of three minutes, in each of which so many connections fail. */
+static uint64_t record_errors(const char *base, const char *about, int errors)
+{
+	struct error err;
+	struct vec files = { 0 };
+	struct arena *arena = arena_new();
+	const struct recorder_options options = {
+		.dir = arena_printf(arena, "%s/%zu-%d", base, strlen(about), errors),
+		.about = about,
+		.max_bytes = 1 << 20,
+		.max_age_ms = DAY_MS,
+	};
+	struct recorder *recorder = recorder_open(&options, after(0), &err);
+	assert_non_null(recorder);
+	for (int64_t minute = 0; minute <= 3; minute++)
+		say(recorder, minute * 60000, RECORDING_HAPROXY,
+		    arena_printf(arena, "# pxname,svname,stot,econ,status\nweb,n1,9,%d,UP\n\n",
+				 (int)minute * errors));
+	recorder_close(recorder, after(180000), "done");
+	assert_true(segments_list(options.dir, &files, &err));
+	assert_int_equal(files.count, 1);
+	const uint64_t size = ((const struct segment_file *)files.items)->size;
+	vec_done(&files);
+	arena_free(arena);
+	return size;
+}
+
+static void test_errors_are_recorded_only_without_a_series(void **state)
+{
+	assert_int_equal(record_errors(*state, "series 1\n", 2),
+			 record_errors(*state, "series 1\n", 0));
+	assert_true(record_errors(*state, "host a\n", 2) > record_errors(*state, "host a\n", 0));
+}
+
 /* Each day's segment has its numbers and the document that names their rows. A reader of documents does not see the
  * numbers. */
 static void test_numbers(void **state)
@@ -752,6 +786,8 @@ int main(void)
 						tear_down),
 		cmocka_unit_test_setup_teardown(test_no_room, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_nothing_is_written, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_errors_are_recorded_only_without_a_series,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_numbers, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_sessions_for_a_graph, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_haproxy, set_up, tear_down),
