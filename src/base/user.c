@@ -35,3 +35,17 @@ const char *user_name_or_path(const char *text, struct arena *arena)
 {
 	return text == NULL || strchr(text, '/') == NULL ? text : user_path(text, arena);
 }
+
+const char *user_config_path(const char *name, struct arena *arena)
+{
+	/* Under sudo, the environment is that of the invoking user, whose files must not control root. */
+	if (geteuid() == 0 && getenv("SUDO_UID") != NULL)
+		return NULL;
+	const char *xdg = getenv("XDG_CONFIG_HOME");
+	const char *home = getenv("HOME");
+	if (xdg != NULL && xdg[0] == '/')
+		return arena_printf(arena, "%s/holter/%s", xdg, name);
+	if (home != NULL && home[0] == '/')
+		return arena_printf(arena, "%s/.config/holter/%s", home, name);
+	return NULL;
+}

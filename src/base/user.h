@@ -16,3 +16,7 @@ const char *user_path(const char *path, struct arena *arena);
 
 /* The same for a theme or a program, which is a path only with a slash. `text` can be NULL. */
 const char *user_name_or_path(const char *text, struct arena *arena);
+
+/* The path of a file in the user's directory for holter's configuration. NULL: the user has no
+ * such directory, or holter runs under sudo. */
+const char *user_config_path(const char *name, struct arena *arena);

@@ -95,20 +95,6 @@ struct files {
 	struct text_list dirs; /* directories whose files are in `items` */
 };
 
-const char *settings_user_file(const char *name, struct arena *arena)
-{
-	/* Under sudo, the environment is that of the invoking user, whose files must not control root. */
-	if (geteuid() == 0 && getenv("SUDO_UID") != NULL)
-		return NULL;
-	const char *xdg = getenv("XDG_CONFIG_HOME");
-	const char *home = getenv("HOME");
-	if (xdg != NULL && xdg[0] == '/')
-		return arena_printf(arena, "%s/holter/%s", xdg, name);
-	if (home != NULL && home[0] == '/')
-		return arena_printf(arena, "%s/.config/holter/%s", home, name);
-	return NULL;
-}
-
 /* `missing`: whether the file does not exist. */
 static bool settings_read_file(struct files *files, const char *path, struct arena *arena,
 			       bool *missing, struct error *err)
@@ -150,7 +136,7 @@ static bool settings_read_files(struct files *files, const struct command_line *
 {
 	const char *const named = line->values[OPT_CONFIG];
 	const char *const paths[] = { HOLTER_SYSCONFDIR "/holter/holter.conf",
-				      settings_user_file("holter.conf", arena), named };
+				      user_config_path("holter.conf", arena), named };
 	for (size_t i = 0; i < ARRAY_SIZE(paths); i++) {
 		bool missing;
 		if (paths[i] == NULL)

@@ -58,10 +58,6 @@ void config_settings_done(struct settings *settings);
 /* Loads them once more as they are now: files may have changed. */
 bool settings_load_again(const struct settings *settings, struct settings *now, struct error *err);
 
-/* The path of a file in the user's directory for holter's configuration. NULL: the user has no
- * such directory, or holter runs under sudo. */
-const char *settings_user_file(const char *name, struct arena *arena);
-
 /* Typed values. A duration that is not set gives `unset`. */
 bool settings_bool(const struct settings *settings, enum option_id id);
 int64_t settings_ms(const struct settings *settings, enum option_id id, int64_t unset);

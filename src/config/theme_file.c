@@ -15,6 +15,8 @@
 #include "base/mem.h"
 #include "base/program.h"
 #include "base/text.h"
+#include "base/user.h"
+#include "base/vec.h"
 #include "config/conf_text.h"
 #include "config/spelling.h"
 
@@ -164,80 +166,50 @@ bool theme_file_read(const char *path, struct theme *out, struct error *err)
 	return good;
 }
 
-/* The folders that themes are in, those of the person first. The caller frees each. */
-static size_t folders(char *out[static 2])
+#define FOLDERS 2
+
+/* The folders that themes are in, the user's first. That is NULL if there is none. */
+static void folders(const char *out[static FOLDERS], struct arena *arena)
 {
 	struct bytes path = { 0 };
-	const char *config = getenv("XDG_CONFIG_HOME");
-	const char *home = getenv("HOME");
-	size_t count = 0;
-	if (config != NULL && config[0] == '/')
-		bytes_printf(&path, "%s/holter/themes", config);
-	else if (home != NULL && home[0] == '/')
-		bytes_printf(&path, "%s/.config/holter/themes", home);
-	if (path.len > 0)
-		out[count++] = path.data;
-	path = (struct bytes){ 0 };
 	program_data_folder(&path, "themes");
-	out[count++] = path.data;
-	return count;
-}
-
-struct names {
-	char (*items)[THEME_NAME_SIZE];
-	size_t count;
-};
-
-static void names_add(struct names *names, const char *name)
-{
-	for (size_t i = 0; i < names->count; i++) {
-		if (strcmp(names->items[i], name) == 0)
-			return;
-	}
-	names->items = xreallocarray(names->items, names->count + 1, sizeof(*names->items));
-	snprintf(names->items[names->count++], THEME_NAME_SIZE, "%s", name);
+	out[0] = user_config_path("themes", arena);
+	out[1] = arena_take(arena, &path);
 }
 
 static int compare_names(const void *a, const void *b)
 {
-	return strcmp(a, b);
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-/* Every theme there is, in the order of names. The caller frees the items. */
-static struct names names_find(void)
+static void theme_file_list_folder(const char *path, struct vec *names, struct arena *arena)
 {
-	struct names names = { 0 };
-	char *paths[2];
-	size_t count = folders(paths);
-	for (size_t i = 0; i < ARRAY_SIZE(builtin); i++)
-		names_add(&names, builtin[i]->name);
-	for (size_t i = 0; i < count; i++) {
-		DIR *dir = opendir(paths[i]);
-		const struct dirent *entry;
-		while (dir != NULL && (entry = readdir(dir)) != NULL) {
-			char name[THEME_NAME_SIZE];
-			name_of_path(entry->d_name, name);
-			if (strlen(name) + strlen(SUFFIX) == strlen(entry->d_name) &&
-			    name[0] != '.' && text_is_clean(name))
-				names_add(&names, spelling_american(name));
-		}
-		if (dir != NULL)
-			closedir(dir);
-		free(paths[i]);
+	DIR *dir = opendir(text_or(path, ""));
+	if (dir == NULL)
+		return;
+	for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
+		char name[THEME_NAME_SIZE];
+		name_of_path(entry->d_name, name);
+		if (strlen(name) + strlen(SUFFIX) == strlen(entry->d_name) && name[0] != '.' &&
+		    text_is_clean(name) &&
+		    !text_is_among(names->items, names->count, spelling_american(name)))
+			VEC_PUSH(names, const char *, arena_strdup(arena, spelling_american(name)));
 	}
-	qsort(names.items, names.count, sizeof(*names.items), compare_names);
-	return names;
+	closedir(dir);
 }
 
 const char *const *theme_names(struct arena *arena, size_t *count)
 {
-	struct names names = names_find();
-	const char **copies = arena_array(arena, names.count, sizeof(*copies));
-	for (size_t i = 0; i < names.count; i++)
-		copies[i] = arena_strdup(arena, names.items[i]);
+	struct vec names = { 0 };
+	const char *paths[FOLDERS];
+	folders(paths, arena);
+	for (size_t i = 0; i < ARRAY_SIZE(builtin); i++)
+		VEC_PUSH(&names, const char *, builtin[i]->name);
+	for (size_t i = 0; i < FOLDERS; i++)
+		theme_file_list_folder(paths[i], &names, arena);
+	vec_sort(&names, sizeof(const char *), compare_names);
 	*count = names.count;
-	free(names.items);
-	return copies;
+	return vec_give(&names, sizeof(const char *), arena);
 }
 
 /* Whether a directory has the file of a theme, in either spelling of its name. Only then does `path` have its path. */
@@ -256,13 +228,12 @@ static bool theme_file_find_in(const char *directory, const char *name, struct b
 /* The file of this name, or "" where none has it. The caller frees `path`. */
 static void find_file(const char *name, struct bytes *path)
 {
-	char *paths[2];
-	size_t count = folders(paths);
-	bool found = false;
-	for (size_t i = 0; i < count; i++) {
-		found = found || theme_file_find_in(paths[i], name, path);
-		free(paths[i]);
-	}
+	struct arena *arena = arena_new();
+	const char *paths[FOLDERS];
+	folders(paths, arena);
+	if (paths[0] == NULL || !theme_file_find_in(paths[0], name, path))
+		theme_file_find_in(paths[1], name, path);
+	arena_free(arena);
 }
 
 /* Whether the file exists. The path of a theme that an earlier release installed under another spelling leads to today's file. */
@@ -294,13 +265,14 @@ static bool find(const char *name, struct bytes *path, struct error *err)
 	find_file(name, path);
 	if (path->len > 0 || find_builtin(name) != NULL)
 		return true;
-	struct names names = names_find();
-	struct bytes list = { 0 };
-	for (size_t i = 0; i < names.count; i++)
-		bytes_join(&list, ", ", "%s", names.items[i]);
-	error_set(err, "theme \"%s\" not found; the themes are %s", name, list.data);
-	bytes_done(&list);
-	free(names.items);
+	struct arena *arena = arena_new();
+	size_t count;
+	const char *const *names = theme_names(arena, &count);
+	const char *list = NULL;
+	for (size_t i = 0; i < count; i++)
+		list = arena_join(arena, list, ", ", names[i]);
+	error_set(err, "theme \"%s\" not found; the themes are %s", name, list);
+	arena_free(arena);
 	return false;
 }
 
@@ -340,11 +312,13 @@ bool theme_load_or_default(const char *name, struct theme *out, struct error *er
 
 bool theme_next(const char *name, struct theme *out, struct error *err)
 {
-	struct names names = names_find();
+	struct arena *arena = arena_new();
+	size_t count;
+	const char *const *names = theme_names(arena, &count);
 	size_t at = 0;
-	while (at < names.count && strcmp(names.items[at], spelling_american(name)) <= 0)
+	while (at < count && strcmp(names[at], spelling_american(name)) <= 0)
 		at++;
-	bool good = theme_load_or_default(names.items[at % names.count], out, err);
-	free(names.items);
+	bool good = theme_load_or_default(names[at % count], out, err);
+	arena_free(arena);
 	return good;
 }

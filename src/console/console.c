@@ -18,6 +18,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "base/user.h"
 #include "base/vec.h"
 #include "config/settings.h"
 #include "console/act.h"
@@ -357,7 +358,7 @@ static bool console_write_kept(const struct console *console, const char *path, 
 static void console_arrange_as_configured(struct console *console)
 {
 	struct arena *arena = arena_new();
-	const char *own = settings_user_file("console", arena);
+	const char *own = user_config_path("console", arena);
 	console_arrange(console, HOLTER_SYSCONFDIR "/holter/console");
 	if (own != NULL)
 		console_arrange(console, own);

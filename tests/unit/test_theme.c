@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/attr.h"
 #include "config/theme_file.h"
@@ -363,6 +364,10 @@ static void themes_are_found_by_name(void **state)
 	write_file(path, "text = 7\n", 9);
 	assert_int_equal(theme_load("night", &theme, &err), THEME_LOADED);
 	assert_int_equal(theme.styles[ROLE_TEXT].foreground, 7);
+	setenv("SUDO_UID", "1000", 1);
+	assert_int_equal(theme_load("night", &theme, &err),
+			 geteuid() == 0 ? THEME_NONE : THEME_LOADED);
+	unsetenv("SUDO_UID");
 
 	/* Round once and each is seen; a broken one looks like the default and says why. */
 	snprintf(path, sizeof(path), "%s/holter/themes/broken.theme", (char *)*state);
