@@ -37,11 +37,14 @@ static void an_unclean_node_that_answers_says_what_did_not_stop(void **state)
 	for (int stop = 0; stop <= 1; stop++) {
 		struct plane p = plane_new();
 		p.nodes[1]->unclean = TRI_TRUE;
-		builder_failure(p.b, "vip", stop ? "stop" : "monitor", "node2", 9, 1);
+		builder_failure(p.b, "vip", stop ? "stop" : "monitor", "node2", 9, 1)->exit_reason =
+			"Couldn't unmount";
 		struct judged judged = judged_build(p.b);
-		assert_non_null(strstr(judged_find(&judged, "node-unclean", "node2")->text,
-				       stop ? "node2 is UNCLEAN because vip failed to stop: "
-					    : "node2 is UNCLEAN (online): "));
+		const struct problem *unclean = judged_find(&judged, "node-unclean", "node2");
+		assert_non_null(strstr(
+			unclean->text,
+			stop ? "node2 is UNCLEAN because vip failed to stop (Couldn't unmount): "
+			     : "node2 is UNCLEAN (online): "));
 		judged_done(&judged);
 	}
 }

@@ -159,14 +159,16 @@ static const struct pcmk_failure *nodes_find_fatal(struct rule_context *ctx, str
 }
 
 /* An online node is mostly unclean because a resource could not be stopped on it. */
-static const char *nodes_unclean_state(struct rule_context *ctx, struct problem *p,
-				       const struct pcmk_node *node)
+static void nodes_say_unclean(struct rule_context *ctx, struct problem *p,
+			      const struct pcmk_node *node)
 {
 	const struct pcmk_failure *f = nodes_find_fatal(ctx, p, node);
-	if (f != NULL)
-		return rules_words(ctx, "UNCLEAN because ", f->resource, " ",
-				   fencing_failure_text(f));
-	return node->online == TRI_TRUE ? "UNCLEAN (online)" : "UNCLEAN";
+	p->statement.state = node->online == TRI_TRUE ? "UNCLEAN (online)" : "UNCLEAN";
+	if (f == NULL)
+		return;
+	p->statement.state =
+		rules_words(ctx, "UNCLEAN because ", f->resource, " ", fencing_failure_text(f));
+	p->statement.reason = arena_strdup(ctx->arena, resource_facts_exit_reason(f));
 }
 
 /* The lifetime of a request to fence the node, for crm_attribute -l; NULL: no request is known. */
@@ -221,10 +223,10 @@ static void nodes_describe_unclean(struct rule_context *ctx, struct problem *p,
 	p->statement = (struct statement){
 		.name = node->name,
 		.verb = VERB_IS,
-		.state = nodes_unclean_state(ctx, p, node->pcmk),
 		.why = nodes_unclean_text(stage, true),
 		.whys = nodes_unclean_text(stage, false),
 	};
+	nodes_say_unclean(ctx, p, node->pcmk);
 	p->under_way = stage == FENCING_PENDING;
 	p->advice.first = rules_look(ctx, "stonith_admin", "--history", node->name, "--verbose");
 	if (nodes_is_fencing_on_time(ctx, node->name, stage) &&
