@@ -179,11 +179,12 @@ static void what_three_balancers_say_is_said_once(void **state)
 	see(events, "lb2", "DOWN", "L4CON", NOW + 1000);
 	see(events, "lb3", "DOWN", "L4CON", NOW + 2000);
 	assert_int_equal(events_count(events), 1);
-	assert_string_equal(events_newest(events, 0)->text, "a/s DOWN: L4CON (in lb1, lb2, lb3)");
+	assert_string_equal(events_newest(events, 0)->text,
+			    "a/s DOWN: L4CON (seen by lb1, lb2, lb3)");
 	see(events, "lb1", "UP", NULL, NOW + 3000);
 	assert_int_equal(events_count(events), 2);
 	/* Another reason is news. */
-	see(events, "lb1", "DOWN", "L4CON (in lb1)", NOW + 4000);
+	see(events, "lb1", "DOWN", "L4CON (seen by lb1)", NOW + 4000);
 	see(events, "lb2", "DOWN", "L4TOUT", NOW + 4000);
 	assert_int_equal(events_count(events), 4);
 	events_free(events);

@@ -500,7 +500,7 @@ static void that_any_node_may_be_lost_is_said_of_now(void **state)
 		{ LOSSES_KNOWN, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OK,
 		  "survives the loss of any one node" },
 		{ LOSSES_KNOWN, PCMK_NODE_REMOTE, TRI_FALSE, MARK_OK,
-		  "survives the loss of any one cluster node (remote nodes not checked)" },
+		  "survives the loss of any one cluster node; remote nodes were not tested" },
 		{ LOSSES_OUTDATED, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF, ", rechecking" },
 		{ LOSSES_PENDING, PCMK_NODE_MEMBER, TRI_FALSE, MARK_OFF,
 		  "simulating the loss of each node" },

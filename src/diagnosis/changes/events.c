@@ -302,11 +302,11 @@ bool event_concerns(const struct event *event, const char *name)
 	return event_has_changed(event, name);
 }
 
-/* Names one more instance in the text: "… (in lb1, lb2)". False if there is no room for it. */
+/* Names one more instance in the text: "… (seen by lb1, lb2)". False if there is no room for it. */
 static bool event_add_instance(struct event *event, const char *instance)
 {
 	struct bytes text = { 0 };
-	bytes_printf(&text, "%s (in ", event_piece(event, 0));
+	bytes_printf(&text, "%s (seen by ", event_piece(event, 0));
 	for (size_t i = 1; i <= event->instance_count; i++)
 		bytes_printf(&text, "%s, ", event_piece(event, i));
 	bytes_printf(&text, "%s)", instance);

@@ -827,7 +827,7 @@ static enum mark add_lost_nodes(struct facts *facts, const struct cluster *clust
 	else if (!loses)
 		bytes_append_string(&facts->text, has_others(cluster->pacemaker)
 							  ? "survives the loss of any one cluster "
-							    "node (remote nodes not checked)"
+							    "node; remote nodes were not tested"
 							  : "survives the loss of any one node");
 	if (loses)
 		blame(facts, 0, MARK_WARNING);
