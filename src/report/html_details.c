@@ -5,6 +5,8 @@
 
 #include "report/html_links.h"
 
+#include <string.h>
+
 #include "base/attr.h"
 #include "base/find_text.h"
 #include "base/short_names.h"
@@ -13,7 +15,9 @@
 #include "report/html_parts.h"
 #include "report/problems/problem_card.h"
 #include "report/problems/related_problems.h"
+#include "report/tables/copies.h"
 #include "report/tables/list.h"
+#include "report/tables/services.h"
 #include "report/tables/table.h"
 #include "report/text_table.h"
 
@@ -41,9 +45,16 @@ static void html_details_put_columns(FILE *out, const struct html_links *links,
 {
 	char scratch[SCRATCH_SIZE];
 	char buffer[FIELD_TEXT_SIZE];
+	/* A service's figures are those of all HAProxys, since any one of them may be idle. */
+	const struct cluster *c = wc->cluster;
+	const uint32_t merged = entity->kind == HTML_SERVICE
+					? c->merged.copies[c->services[entity->row].backend_row].row
+					: MERGED_NONE;
+	const struct table *table = merged == MERGED_NONE ? entity->table : &served_table;
+	const size_t row = merged == MERGED_NONE ? entity->row : merged;
 	for (const char *const *name = columns[entity->kind]; *name != NULL; name++) {
-		const struct column *column = table_column(entity->table, *name);
-		const struct field field = column->get(wc, entity->row, now_ms, scratch);
+		const struct column *column = table_column(table, *name);
+		const struct field field = column->get(wc, row, now_ms, scratch);
 		const char *text = field.type == FIELD_NONE ? "" : field_text(&field, buffer);
 		if (text[0] == '\0')
 			continue;
@@ -131,8 +142,9 @@ static void html_details_put_resources(FILE *out, const struct html_links *links
 }
 
 static void html_details_put_servers(FILE *out, const struct html_links *links,
-				     const struct cluster *cluster, size_t index)
+				     const struct world_cluster *wc, size_t index)
 {
+	const struct cluster *cluster = wc->cluster;
 	const struct cluster_service *service = &cluster->services[index];
 	char name[SCRATCH_SIZE];
 	if (service->servers_total == 0)
@@ -140,10 +152,15 @@ static void html_details_put_servers(FILE *out, const struct html_links *links,
 	fputs("<dt>SERVERS</dt><dd>", out);
 	for (size_t i = 0; i < service->servers_total && i < SERVERS_MOST; i++) {
 		const struct hap_row *row = cluster->proxies[service->first_server + i].row;
+		const uint32_t merged = cluster->merged.copies[service->first_server + i].row;
+		const struct hap_row *worst =
+			merged == MERGED_NONE
+				? row
+				: copies_shown(wc, &cluster->merged.rows[merged])->row;
 		snprintf(name, sizeof(name), "%s/%s", row->proxy, row->name);
 		fputs(i > 0 ? ", " : "", out);
 		html_linked_names(out, links, HTML_SERVER, name);
-		html_between(out, " ", row->status, "");
+		html_between(out, " ", worst->status, "");
 	}
 	if (service->servers_total > SERVERS_MOST)
 		fprintf(out, " and %zu more", service->servers_total - SERVERS_MOST);
@@ -156,7 +173,7 @@ static void html_details_put_service(FILE *out, const struct html_links *links,
 				     const struct html_entity *entity, int64_t now_ms)
 {
 	struct arena *arena = arena_new();
-	html_details_put_servers(out, links, wc->cluster, entity->row);
+	html_details_put_servers(out, links, wc, entity->row);
 	if (mark_is_wrong(entity->table->mark(wc, entity->row)))
 		html_path(out, wc, entity->name, arena);
 	fputs("</dl>", out);
@@ -169,8 +186,7 @@ static void html_details_put(FILE *out, const struct html_links *links,
 			     int64_t now_ms)
 {
 	const enum mark mark = entity->table->mark(wc, entity->row);
-	fprintf(out, "<article id=\"%s\" class=\"%s\"><a class=\"close\" href=\"#-\">Close</a><h3>",
-		entity->href + 1, html_class(mark));
+	fputs("<h3>", out);
 	html_mark(out, mark);
 	/* This is where a node's real name can be looked up. */
 	struct short_names *names = short_names_suspend();
@@ -188,12 +204,44 @@ static void html_details_put(FILE *out, const struct html_links *links,
 	else
 		fputs("</dl>", out);
 	html_month_list(out, wc->month, links, entity->word, entity->name);
-	fputs("</article>\n", out);
 }
 
 void html_details(FILE *out, const struct html_links *links, const struct world_cluster *wc,
 		  int64_t now_ms)
 {
-	for (size_t i = 0; i < links->count; i++)
-		html_details_put(out, links, wc, &links->entities[i], now_ms);
+	for (size_t i = 0; i < links->count; i++) {
+		const struct html_entity *entity = &links->entities[i];
+		fprintf(out,
+			"<article id=\"%s\" class=\"%s\"><a class=\"close\" href=\"#-\">Close</a>",
+			entity->href + 1, html_class(entity->table->mark(wc, entity->row)));
+		html_details_put(out, links, wc, entity, now_ms);
+		fputs("</article>\n", out);
+	}
+}
+
+void html_details_of_service(FILE *out, const struct world_cluster *wc, const char *service,
+			     int64_t now_ms)
+{
+	const struct cluster *c = world_joined(wc);
+	struct html_entity entity = { .kind = HTML_SERVICE,
+				      .table = &services_table,
+				      .word = "service" };
+	/* As on its tile, the HAProxy with the worst state decides. */
+	for (size_t i = 0; c != NULL && i < c->service_count; i++) {
+		if (strcmp(c->services[i].name, service) != 0 ||
+		    (entity.name != NULL &&
+		     services_table.mark(wc, i) <= services_table.mark(wc, entity.row)))
+			continue;
+		entity.name = service;
+		entity.row = i;
+	}
+	if (entity.name == NULL) {
+		html_between(out, "<p>No HAProxy is reporting a backend named ", service,
+			     ".</p>\n");
+		return;
+	}
+	fputs("<section>", out);
+	html_details_put(out, &(struct html_links){ .served = true, .cluster = c }, wc, &entity,
+			 now_ms);
+	fputs("</section>\n", out);
 }

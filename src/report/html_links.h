@@ -95,3 +95,7 @@ void html_linked_cell(FILE *out, const struct html_links *links, const char *col
 /* Writes the details of all entities. The page shows only those that a link has opened. */
 void html_details(FILE *out, const struct html_links *links, const struct world_cluster *wc,
 		  int64_t now_ms);
+
+/* The same for one service, as the content of a served page. */
+void html_details_of_service(FILE *out, const struct world_cluster *wc, const char *service,
+			     int64_t now_ms);

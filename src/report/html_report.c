@@ -388,6 +388,20 @@ bool html_cluster_page(const struct world *world, size_t index, FILE *out, struc
 	return html_report_put_one(world, index, true, out, err);
 }
 
+bool html_service_page(const struct world *world, size_t index, const char *service, FILE *out,
+		       struct error *err)
+{
+	struct arena *arena = arena_new();
+	const struct world_cluster *wc = &world->clusters[index];
+	html_report_put_head(out, world, wc, arena);
+	fputs("<nav><a href=\"?\">Current status</a></nav>\n", out);
+	html_report_put_time(out, world);
+	node_names_begin(wc, 1);
+	html_details_of_service(out, wc, service, world->now_ms);
+	short_names_end();
+	return html_report_end_page(out, arena, err);
+}
+
 /* Writes the page of all clusters, with their own ones behind it if all is `in_file`. `labels`: only these were selected; or NULL. */
 static bool html_report_put_world(const struct world *world, const char *labels, bool in_file,
 				  FILE *out, struct error *err)

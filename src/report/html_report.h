@@ -22,3 +22,7 @@ bool html_first_page(const struct world *world, FILE *out, struct error *err);
 bool html_selected_page(const struct world *world, const char *labels, FILE *out,
 			struct error *err);
 bool html_cluster_page(const struct world *world, size_t index, FILE *out, struct error *err);
+
+/* The details of one service, for those that a large cluster's page has no room for. */
+bool html_service_page(const struct world *world, size_t index, const char *service, FILE *out,
+		       struct error *err);

@@ -51,7 +51,6 @@ struct html_tiles {
 	struct tile_set set;
 	const char **states; /* for each tile its mark and state as a key; NULL: nothing is wrong */
 	struct map alike; /* such a key → number of tiles */
-	struct map recorded; /* name → index of the month's entities */
 };
 
 static bool html_tiles_is_wrong(const struct tile *tile)
@@ -87,22 +86,11 @@ static void html_tiles_count_alike(struct html_tiles *tiles)
 	map_give(&tiles->alike, arena);
 }
 
-static void html_tiles_index_month(struct html_tiles *tiles)
-{
-	const struct day *month = tiles->wc->month;
-	for (size_t i = 0; month != NULL && i < month->entity_count; i++) {
-		if (same_text(month->entities[i].kind, kinds[tiles->kind].recorded))
-			map_add(&tiles->recorded, month->entities[i].name, i);
-	}
-	map_give(&tiles->recorded, tiles->arena);
-}
-
 /* NULL if the tile's entity was not recorded. */
 static const struct day_entity *html_tiles_find_month(const struct html_tiles *tiles,
 						      const struct tile *tile)
 {
-	const size_t at = map_get(&tiles->recorded, tile->name);
-	return at == MAP_NONE ? NULL : &tiles->wc->month->entities[at];
+	return day_find(tiles->wc->month, kinds[tiles->kind].recorded, tile->name);
 }
 
 /* Returns how many tiles have the same state as this one if they share a tile; else 0. */
@@ -132,6 +120,11 @@ static void html_tiles_put(const struct html_tiles *tiles, const struct tile *ti
 	html_tiles_put_sign(out, tile);
 	if (entity != NULL)
 		html_link(out, entity->href, tile->name);
+	else if (tiles->kind == HTML_SERVICE && tiles->links->served)
+		html_link(out,
+			  arena_printf(tiles->arena, "?details=%s",
+				       html_url_encode(tile->name, tiles->arena)),
+			  tile->name);
 	else
 		html_between(out, "<b>", tile->name, "</b>");
 	html_between(out, " <span class=\"is\">", tile->word, "</span>");
@@ -299,7 +292,6 @@ void html_tiles(FILE *out, const struct world_cluster *wc, const struct html_lin
 		return;
 	html_tiles_mark_stale(&tiles.set);
 	html_tiles_count_alike(&tiles);
-	html_tiles_index_month(&tiles);
 	if (kinds[kind].folds)
 		html_tiles_put_folded(&tiles);
 	else

@@ -447,6 +447,35 @@ class Visit(Service):
 
 
 @unittest.skipUnless(shutil.which("chromium"), "there is no chromium here")
+class ManyServices(Visit):
+    def stats(self, last):
+        rows = "".join(f"app{n},s1,{state},2,\napp{n},BACKEND,{state},1,\n" for n, state in enumerate(["UP"] * 399 + [last]))
+        return self.write("stats.csv", "# pxname,svname,status,type,\n" + rows)
+
+    def test_the_details_of_a_service_have_all_haproxys(self):
+        stats = "# pxname,svname,scur,status,type,\napp,s1,{0},{1},2,\napp,s2,0,UP,2,\napp,BACKEND,{0},UP,1,\n"
+        self.serve(*(f"--haproxy={name}=file:{self.write(name, stats.format(*row))}" for name, row in (("idle", (0, "UP")), ("busy", (7, "DOWN")))))
+        for path in "/", "/?details=app":
+            details = re.sub("<.*?>", " ", re.search("(?s)<h3>(?:(?!<h3>).)*?>service</span>.*?</dl>", self.ask(path)[2])[0])
+            self.assertRegex(details, r"SESSIONS +7 .*app/s1 +DOWN")
+
+    def test_the_last_service_has_live_details_and_the_way_back_keeps_the_folds(self):
+        self.visit(f"--haproxy=file:{self.stats('UP')}")
+        wait_until(lambda: "376 more" in self.browser.text())
+        self.assertFalse(self.browser.value("document.getElementById('service-app399') !== null"))
+        fold = '[data-key="more Services"]'
+        self.click(f"{fold} summary")
+        self.click('.tile a[href="?details=app399"]')
+        wait_until(lambda: re.search("(?s)app399 service.*app399/s1 UP", self.browser.text()))
+        self.assertNotIn("app398", self.browser.text())
+        self.stats("DOWN")
+        wait_until(lambda: "app399/s1 DOWN" in self.browser.text())
+        self.click("nav a")
+        wait_until(lambda: self.browser.value(f"document.querySelector('{fold}')?.open"))
+        self.assertIn("named &lt;b&gt;.", self.ask("/?details=%3Cb%3E")[2])
+
+
+@unittest.skipUnless(shutil.which("chromium"), "there is no chromium here")
 class Clicks(Visit):
     def setUp(self):
         super().setUp()

@@ -11,9 +11,19 @@ const LATE_MS = 3000;
 let tag = "";
 let heardAt = Date.now();
 let title = document.title;
-/* Whether the viewer has opened or closed a fold, by its key. A fold can move, or be gone for a while. */
-const chosen = new Map();
+/* Whether the viewer has opened or closed a fold, by its key. A fold can move, or be gone for a while.
+ * They outlast a visit to the page of a service or an incident. */
+const chosen = new Map(storage(saved => JSON.parse(saved.getItem(location.pathname))));
 let copied = null; /* the command on the clipboard */
+
+/* A browser can deny it, as in a frame. */
+function storage(use) {
+	try {
+		return use(sessionStorage);
+	} catch (error) {
+		return null;
+	}
+}
 
 /* The key by which a node is found again after others were inserted before it. */
 function keyOf(node) {
@@ -157,4 +167,6 @@ document.addEventListener("keydown", event => {
 	if (event.key === "Escape" && location.hash !== "")
 		location.hash = "-";
 });
+addEventListener("pagehide", () => storage(saved => saved.setItem(location.pathname, JSON.stringify([...chosen]))));
+restoreChoices();
 look();

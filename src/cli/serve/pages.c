@@ -193,9 +193,9 @@ struct pages {
 	uint64_t change; /* number of the last change */
 	struct written written[ARRAY_SIZE(kinds)];
 	struct selection {
-		char *labels; /* "site:berlin"; NULL: unused */
+		char *labels; /* "site:berlin", or "/CLUSTER/SERVICE"; NULL: unused */
 		struct written written;
-	} selections[SELECTIONS]; /* of the first page */
+	} selections[SELECTIONS]; /* of the first page, or of one service */
 	struct written *of_clusters; /* of the kind that has a page for each cluster */
 	size_t cluster_count;
 	unsigned listing; /* of the world that they belong to */
@@ -282,6 +282,7 @@ struct subject_of_page {
 	const struct world *selected; /* NULL: all clusters */
 	const char *labels; /* of the selected clusters */
 	size_t cluster; /* index, for a kind that has a page for each cluster */
+	const char *service; /* only its details; or NULL */
 };
 
 static struct body *pages_write_page(const struct pages *pages, const struct kind *kind,
@@ -301,6 +302,8 @@ static struct body *pages_write_page(const struct pages *pages, const struct kin
 	bool ok;
 	if (of->selected != NULL)
 		ok = html_selected_page(world, of->labels, out, &err);
+	else if (of->service != NULL)
+		ok = html_service_page(world, of->cluster, of->service, out, &err);
 	else if (kind->write_one != NULL)
 		ok = kind->write_one(world, of->cluster, out, &err);
 	else if (kind->write != NULL)
@@ -380,6 +383,29 @@ static struct selection *pages_find_selection(struct pages *pages, const char *l
 	return oldest;
 }
 
+/* Returns a page that shares the cache and the cost of the selections. */
+static struct body *pages_get_selection(struct pages *pages, const struct kind *kind,
+					const char *key, const struct subject_of_page *of,
+					unsigned *status)
+{
+	struct selection *selection = pages_find_selection(pages, key);
+	if (selection == NULL)
+		return pages_make_note(pages, status, 503,
+				       "too many different pages are in use; try again later\n");
+	return pages_renew(pages, kind, &selection->written, SELECTIONS, of);
+}
+
+static struct body *pages_service_page(struct pages *pages, const struct kind *kind, size_t cluster,
+				       const char *service, unsigned *status)
+{
+	const struct subject_of_page of = { .cluster = cluster, .service = service };
+	struct bytes key = { 0 };
+	bytes_printf(&key, "/%zu/%s", cluster, service);
+	struct body *page = pages_get_selection(pages, kind, key.data, &of, status);
+	bytes_done(&key);
+	return page;
+}
+
 /* Returns the first page with only those clusters that have these labels. */
 static struct body *pages_selected_page(struct pages *pages, const struct world *world,
 					const struct labels *labels, struct arena *arena,
@@ -391,12 +417,7 @@ static struct body *pages_selected_page(struct pages *pages, const struct world 
 	};
 	if (of.selected->count == 0)
 		return pages_make_note(pages, status, 404, "no cluster has these labels\n");
-	struct selection *selection = pages_find_selection(pages, labels->text);
-	if (selection == NULL)
-		return pages_make_note(
-			pages, status, 503,
-			"too many different label filters are in use; try again later\n");
-	return pages_renew(pages, &kinds[0], &selection->written, SELECTIONS, &of);
+	return pages_get_selection(pages, &kinds[0], labels->text, &of, status);
 }
 
 static struct body *pages_first_page(struct pages *pages, const struct labels *asked,
@@ -488,9 +509,14 @@ static struct body *pages_answer(struct pages *pages, const struct server_query 
 	if (!health && kinds[i].live && query->incident[0] != '\0')
 		return pages_find_incident(pages, &kinds[i], cluster, query->incident, status);
 	const bool first = i == 0 && query->labels != NULL && query->labels->count > 0;
-	struct body *page = health  ? pages_make_note(pages, status, 200, "ok\n")
-			    : first ? pages_first_page(pages, query->labels, status)
-				    : pages_get(pages, i, cluster);
+	/* On the first page of several clusters, "details" can only be a label. */
+	const bool is_of_service = query->details != NULL && !health && kinds[i].live &&
+				   (i > 0 || pages->options.look(pages->options.user).count == 1);
+	struct body *page = health          ? pages_make_note(pages, status, 200, "ok\n")
+			    : is_of_service ? pages_service_page(pages, &kinds[i], cluster,
+								 query->details, status)
+			    : first         ? pages_first_page(pages, query->labels, status)
+					    : pages_get(pages, i, cluster);
 	return page != NULL ? page
 			    : pages_make_note(pages, status, 500, "cannot generate the page\n");
 }

@@ -422,6 +422,7 @@ static server_result server_answer(struct server *server, struct MHD_Connection 
 		.after = server_argument(server, connection, "after"),
 		.since = server_argument(server, connection, "since"),
 		.incident = server_argument(server, connection, "incident"),
+		.details = text_if_empty(server_argument(server, connection, "details"), NULL),
 		.accept = text_or(server_header(server, connection, "Accept"), ""),
 		.is_stranger = login == NULL && !peer_is_trusted(server_socket(server, connection)),
 	};

@@ -35,6 +35,7 @@ struct server_query {
 	const char *after; /* where to continue a stream; "": at its beginning */
 	const char *since; /* start of the requested past, in ms; "": none */
 	const char *incident; /* time of the requested incident; "": none */
+	const char *details; /* the service whose page is requested; NULL: none */
 	const struct labels *labels; /* the arguments that can be labels, like "?site=berlin" */
 	const char *accept; /* header Accept; "" if missing */
 	bool is_stranger; /* it has no login, and is not known to come from this user or root */
