@@ -40,6 +40,3 @@ void day_summary_pause(struct day_summary *summary);
 
 /* The newest summary, or NULL. Valid until the loop runs again. */
 const struct day *day_summary_get(const struct day_summary *summary);
-
-/* Parses a report in the format holter-report/1; NULL if it has another one. Also for tests. */
-struct day *day_summary_read(const char *text, size_t len, int64_t length_ms, struct arena *arena);

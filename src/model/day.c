@@ -8,24 +8,44 @@
 #include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/find_text.h"
+static int day_compare_entities(const void *left, const void *right)
+{
+	const struct day_entity *a = left, *b = right;
+	const int order = strcmp(a->name, b->name);
+	return order != 0 ? order : strcmp(a->kind, b->kind);
+}
+
+static int day_compare_trends(const void *left, const void *right)
+{
+	/* The key of a search is only the first member. */
+	return strcmp(*(const char *const *)left, *(const char *const *)right);
+}
+
+void day_sort(struct day *day)
+{
+	qsort(day->entities, day->entity_count, sizeof(*day->entities), day_compare_entities);
+	qsort(day->trends.items, day->trends.count, sizeof(struct day_trend), day_compare_trends);
+	qsort(day->recent.items, day->recent.count, sizeof(struct day_trend), day_compare_trends);
+}
 
 const struct day_entity *day_find(const struct day *day, const char *kind, const char *name)
 {
-	for (size_t i = 0; day != NULL && kind != NULL && i < day->entity_count; i++) {
-		const struct day_entity *entity = &day->entities[i];
-		if (strcmp(entity->kind, kind) == 0 && strcmp(entity->name, name) == 0)
-			return entity;
-	}
-	return NULL;
+	if (day == NULL || kind == NULL || day->entity_count == 0)
+		return NULL;
+	const struct day_entity key = { .kind = kind, .name = name };
+	return bsearch(&key, day->entities, day->entity_count, sizeof(key), day_compare_entities);
 }
 
 const struct trend *day_find_trend(const struct day_trends *trends, const char *service)
 {
-	const struct day_trend *found = FIND_BY(trends->items, trends->count, service, service);
+	const struct day_trend *found = trends->count == 0
+						? NULL
+						: bsearch(&service, trends->items, trends->count,
+							  sizeof(*found), day_compare_trends);
 	return found == NULL ? NULL : &found->trend;
 }
 

@@ -69,8 +69,7 @@ struct day {
 	struct day_entity *entities;
 	size_t entity_count;
 	int64_t from_ms; /* start of `sessions`, since the recording may be younger than the day */
-	struct day_sessions *sessions; /* by name */
-	size_t session_count;
+	const struct day_sessions *sessions; /* of all services together, or NULL */
 	struct day_trends trends; /* of a day; a month has none */
 	struct day_trends recent; /* the same for its last TREND_SPAN_MS */
 };
@@ -79,6 +78,9 @@ static inline int64_t day_span_ms(const struct day_span *span)
 {
 	return span->to_ms - span->from_ms;
 }
+
+/* Sorts the entities and trends by name, which the two searches need. */
+void day_sort(struct day *day);
 
 /* NULL if it was not recorded. `day` and `kind` may be NULL. */
 const struct day_entity *day_find(const struct day *day, const char *kind, const char *name);

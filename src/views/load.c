@@ -34,16 +34,11 @@ struct past {
 static bool load_find_past(const struct day *day, bool ascii, struct past *past)
 {
 	const int64_t piece_ms = day == NULL ? 0 : (day->to_ms - day->from_ms) / DAY_POINTS;
-	if (ascii || piece_ms <= 0)
+	if (ascii || piece_ms <= 0 || day->sessions == NULL)
 		return false;
 	past->least = past->most = SERIES_GAP;
 	for (size_t i = 0; i < DAY_POINTS; i++) {
-		int64_t sum = SERIES_GAP;
-		for (size_t k = 0; k < day->session_count; k++) {
-			int64_t count = day->sessions[k].counts[i];
-			if (count >= 0)
-				sum = MAX(sum, 0) + count;
-		}
+		const int64_t sum = day->sessions->counts[i];
 		int64_t rate = sum < 0 ? SERIES_GAP : (sum * 60000 + piece_ms / 2) / piece_ms;
 		int32_t value = past->counts[i] = (int32_t)MIN(rate, INT32_MAX);
 		past->most = MAX(past->most, value);

@@ -50,6 +50,17 @@ class PastTraffic(Recorded):
         terminal.type(b"9\r")
         self.see(terminal, r"(?s)last 30 minutes.*20/s, peak 20/s.*100%, peak 100%.*8ms, peak 8ms.*20:07 +20:22 +20:37.*last 24 hours")
 
+    def test_the_day_of_a_large_site_is_read(self):
+        names = [f"app{n}" for n in range(7000)]
+        kind, second, source, stats = haproxy(0)
+        stats += "".join(f"{name},BACKEND,{BEGIN},UP,1,1,1\n" for name in names)
+        counts = "requests 1200000\n" + "\n".join(f"{name} 240000 0 8" for name in ["web", *names])
+        self.record((kind, second, source, stats), numbers(1200, counts), about=SERIES, seconds=1300)
+        self.assertGreater(len(cli_case.run("report", self.recording, "--format=json").stdout), 16 << 20)
+        terminal = self.replay(1250)
+        terminal.type(b"9/web\r\r")
+        self.see(terminal, r"(?s)last 24 hours.*availability +100%")
+
     def test_an_incident_in_the_events_plots_its_service(self):
         self.record_an_outage()
         terminal = self.replay(800)

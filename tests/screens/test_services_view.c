@@ -251,8 +251,8 @@ static void a_recording_adds_the_last_day(void **state)
 		{ now_ms - 7 * hour_ms, now_ms - 7 * hour_ms + 8000, DAY_DOWN, "n2 was lost" },
 	};
 	struct day_entity entities[] = {
-		{ "service", "web", { spans, 2 }, 20 * hour_ms, 999861 },
 		{ "service", "billing", { NULL, 0 }, 8 * hour_ms, 1000000 },
+		{ "service", "web", { spans, 2 }, 20 * hour_ms, 999861 },
 	};
 	const struct day day = { .to_ms = now_ms,
 				 .not_recorded = { &gap, 1 },

@@ -390,8 +390,7 @@ static void sessions_of_the_last_day_have_a_graph_unless_it_is_flat(void **state
 	struct day_sessions sessions = { .service = "web" };
 	const struct day day = { .from_ms = now_ms - CLOCK_DAY_MS,
 				 .to_ms = now_ms,
-				 .sessions = &sessions,
-				 .session_count = 1 };
+				 .sessions = &sessions };
 	const int64_t minutes = CLOCK_DAY_MS / 60000 / DAY_POINTS;
 	f->w.wc.day = &day;
 	for (size_t i = 0; i < DAY_POINTS; i++)

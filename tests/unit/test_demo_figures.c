@@ -21,7 +21,7 @@
 #include "diagnosis/changes/events.h"
 #include "diagnosis/incidents/event_summaries.h"
 #include "diagnosis/wording/headline.h"
-#include "engine/day_summary.h"
+#include "engine/day_reader.h"
 #include "engine/engine.h"
 #include "engine/simulation_recorder.h"
 #include "history/incident/incident_link.h"
@@ -237,7 +237,10 @@ static void assert_figures_agree(struct stage *stage, uint64_t seed)
 	assert_non_null(show.recording);
 	play(&show, seed);
 	const char *report = run_holter(&show, "report --format=json", "");
-	const struct day *day = day_summary_read(report, strlen(report), CLOCK_DAY_MS, show.arena);
+	struct day_reader *reader =
+		day_reader_new(report, strlen(report), CLOCK_DAY_MS, show.arena);
+	assert_false(day_reader_step(reader, INT64_MAX));
+	const struct day *day = day_reader_end(reader);
 	assert_non_null(day);
 	VEC_FOREACH (const struct shown, shown, &show.ended) {
 		compare_incident(&show, shown, day);

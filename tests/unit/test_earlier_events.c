@@ -17,6 +17,7 @@
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/changes/old_values.h"
+#include "engine/day_reader.h"
 #include "engine/day_summary.h"
 #include "engine/earlier_events.h"
 #include "engine/logged_reasons.h"
@@ -343,6 +344,47 @@ static void test_a_process_that_hangs_is_the_reason(UNUSED void **state)
 	assert_not_known(&taken, 0, "timed out after");
 }
 
+/* It pauses after each item. */
+static const struct day *read_day(const char *text, size_t len, struct arena *arena)
+{
+	struct day_reader *reader = day_reader_new(text, len, CLOCK_DAY_MS, arena);
+	while (day_reader_step(reader, 0))
+		;
+	return day_reader_end(reader);
+}
+
+static void test_each_of_many_services_is_found_in_the_day(void **state)
+{
+	enum { COUNT = 500 };
+	struct arena *arena = arena_new();
+	struct bytes report = { 0 };
+	bytes_append_string(&report, "{\"schema\": \"holter-report/1\", \"target_ppm\": 5");
+	for (int list = 0; list < 2; list++) {
+		bytes_printf(&report, ",\n\"%s\": [", list == 0 ? "things" : "recent_traffic");
+		for (int i = 0; i < COUNT; i++)
+			bytes_printf(
+				&report,
+				"%s{\"kind\": \"%s\", \"name\": \"]%d\", \"service\": \"]%d\", "
+				"\"recorded_ms\": %d, \"step_ms\": %d, "
+				"\"from\": \"2026-03-03T08:30:00Z\"}",
+				i > 0 ? "," : "", i % 2 ? "service" : "node", i / 2, i, i, i);
+		bytes_append_string(&report, "]");
+	}
+	bytes_append_string(&report, ", \"to\": \"2026-03-03T09:00:00Z\"}\n");
+	const struct day *day = read_day(report.data, report.len, arena);
+	for (int i = 0; i < COUNT; i++) {
+		const char *kind = i % 2 ? "service" : "node";
+		assert_int_equal(day_find(day, kind, arena_printf(arena, "]%d", i / 2))->known_ms,
+				 i);
+		assert_int_equal(
+			day_find_trend(&day->recent, arena_printf(arena, "]%d", i))->step_ms, i);
+	}
+	assert_null(day_find(day, "resource", "]1"));
+	assert_null(day_find_trend(&day->trends, "]1"));
+	bytes_done(&report);
+	arena_free(arena);
+}
+
 /* The recording began within the last day. */
 static void test_the_day_summary_has_each_interruption(void **state)
 {
@@ -354,9 +396,9 @@ static void test_the_day_summary_has_each_interruption(void **state)
 		"[{\"from\": \"2026-03-02T14:00:00Z\", \"to\": \"2026-03-02T14:01:00Z\", "
 		"\"planned\": true}, {\"from\": \"no time\"}], \"unknown\": []}], "
 		"\"sessions\": [{\"service\": \"web\", \"counts\": [12, null, 7]}, {\"counts\": "
-		"[]}]}";
+		"[null, null, 2]}]}";
 	struct arena *arena = arena_new();
-	const struct day *day = day_summary_read(report, strlen(report), CLOCK_DAY_MS, arena);
+	const struct day *day = read_day(report, strlen(report), arena);
 	assert_non_null(day);
 	assert_int_equal(day->not_recorded.count, 2);
 	assert_int_equal(day->not_recorded.items[0].from_ms, day->to_ms - CLOCK_DAY_MS);
@@ -366,14 +408,14 @@ static void test_the_day_summary_has_each_interruption(void **state)
 	assert_string_equal(day->entities[0].name, "venus");
 	assert_int_equal(day->entities[0].spans.count, 1);
 	assert_int_equal(day->entities[0].spans.items[0].state, DAY_PLANNED);
-	assert_int_equal(day->session_count, 1);
-	assert_string_equal(day->sessions[0].service, "web");
-	assert_int_equal(day->sessions[0].counts[0], 12);
-	assert_int_equal(day->sessions[0].counts[1], -1);
-	assert_int_equal(day->sessions[0].counts[2], 7);
-	assert_int_equal(day->sessions[0].counts[DAY_POINTS - 1], -1);
-	assert_null(day_summary_read("{}", 2, CLOCK_DAY_MS, arena));
-	assert_null(day_summary_read(NULL, 0, CLOCK_DAY_MS, arena));
+	assert_int_equal(day->sessions->counts[0], 12);
+	assert_int_equal(day->sessions->counts[1], -1);
+	assert_int_equal(day->sessions->counts[2], 9);
+	assert_int_equal(day->sessions->counts[DAY_POINTS - 1], -1);
+	assert_null(read_day("{}", 2, arena));
+	for (size_t len = 0; len < strlen(report); len++)
+		assert_null(read_day(report, len, arena));
+	assert_null(read_day(NULL, 0, arena));
 	arena_free(arena);
 }
 
@@ -472,6 +514,7 @@ int main(void)
 						io_run_teardown),
 		cmocka_unit_test(test_summaries_take_turns_and_follow_a_change),
 		cmocka_unit_test(test_the_day_summary_has_each_interruption),
+		cmocka_unit_test(test_each_of_many_services_is_found_in_the_day),
 		cmocka_unit_test(test_a_failure_is_red_on_a_screen_and_keeps_its_severity),
 		cmocka_unit_test(test_a_failed_stop_is_marked),
 	};

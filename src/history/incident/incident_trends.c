@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/find_text.h"
 #include "history/incident/client_errors.h"
 #include "history/incident/incidents.h"
 #include "history/timeline/past_trends.h"
@@ -29,11 +30,13 @@ static struct trend incident_trends_make(int64_t from_ms, int64_t to_ms, int64_t
 static void incident_trends_add(struct day_trends *chosen, const struct day_trends *all,
 				const char *service)
 {
-	const struct trend *trend = day_find_trend(all, service);
-	if (trend == NULL || chosen->count == SERVICES_MOST ||
-	    day_find_trend(chosen, service) != NULL)
+	if (chosen->count == SERVICES_MOST ||
+	    FIND_BY(chosen->items, chosen->count, service, service) != NULL)
 		return;
-	chosen->items[chosen->count] = (struct day_trend){ service, *trend };
+	const struct day_trend *found = FIND_BY(all->items, all->count, service, service);
+	if (found == NULL)
+		return;
+	chosen->items[chosen->count] = *found;
 	chosen->items[chosen->count++].trend.current = (struct trend_counts){ 0 };
 }
 

@@ -58,8 +58,8 @@ static void service_trend_add_counts(struct trend *trend, const struct trend *ow
 	}
 }
 
-void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
-			int64_t now_ms)
+void service_trend_count(struct trend *trend, const struct world_cluster *wc, const char *service,
+			 int64_t now_ms)
 {
 	const struct request_meter *meter =
 		wc->history == NULL ? NULL : request_meters_find(wc->history, HAP_BACKEND, service);
@@ -73,6 +73,12 @@ void service_trend_fill(struct trend *trend, const struct world_cluster *wc, con
 		live_incidents_level(live_incident_list(wc->problems), service);
 	if (level != NULL && level->health == HEALTH_DOWN && trend->current.failed == 0)
 		trend->current = (struct trend_counts){ 0 };
+}
+
+void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
+			int64_t now_ms)
+{
+	service_trend_count(trend, wc, service, now_ms);
 	service_trend_mark_outages(trend, wc, service, now_ms);
 }
 

@@ -14,7 +14,9 @@
 void service_trend_fill(struct trend *trend, const struct world_cluster *wc, const char *service,
 			int64_t now_ms);
 
-/* Only the marks of that. */
+/* Only the counts of that, and only its marks, which search the costs of all services. */
+void service_trend_count(struct trend *trend, const struct world_cluster *wc, const char *service,
+			 int64_t now_ms);
 void service_trend_mark_outages(struct trend *trend, const struct world_cluster *wc,
 				const char *service, int64_t now_ms);
 

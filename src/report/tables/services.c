@@ -401,7 +401,8 @@ static double services_past_value(const struct world_cluster *wc, size_t row, in
 	if (wc->history == NULL || !wc->history->is_replay || depth(wc, row) > 0)
 		return -1;
 	struct trend trend = trend_make(now_ms, TREND_SPAN_MS, 1);
-	service_trend_fill(&trend, wc, service_at(wc, services_shown_at(wc, row))->backend, now_ms);
+	service_trend_count(&trend, wc, service_at(wc, services_shown_at(wc, row))->backend,
+			    now_ms);
 	return trend_value(trend.current, measure);
 }
 

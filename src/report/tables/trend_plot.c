@@ -18,7 +18,7 @@ bool trend_plot_find(struct trend *trend, const struct world_cluster *wc, const 
 		     int64_t now_ms, int64_t span_ms, int count)
 {
 	*trend = trend_make(now_ms, span_ms, count);
-	service_trend_fill(trend, wc, service, now_ms);
+	service_trend_count(trend, wc, service, now_ms);
 	if (span_ms > TREND_SPAN_MS) {
 		const struct trend *recorded =
 			wc->day == NULL ? NULL : day_find_trend(&wc->day->trends, service);
@@ -32,6 +32,7 @@ bool trend_plot_find(struct trend *trend, const struct world_cluster *wc, const 
 	}
 	if (trend_peak(trend, TREND_REQUESTS) < 0)
 		return false;
+	service_trend_mark_outages(trend, wc, service, now_ms);
 	service_trend_mark_actions(trend, wc);
 	return true;
 }
