@@ -15,10 +15,10 @@
 #include "diagnosis/changes/history.h"
 #include "report/tables/cell.h"
 #include "report/tables/list.h"
-#include "report/tables/terms.h"
 #include "ui/keymap.h"
 #include "ui/spacing.h"
 #include "views/sort_key.h"
+#include "views/table_filter.h"
 
 #define FOLD_WIDTH 2 /* the sign of a folded row, and a blank */
 
@@ -588,11 +588,6 @@ static bool table_pane_hides_by_default(const struct table *table)
 	return table->folds && !table->newest_first;
 }
 
-static bool table_pane_is_filtered(const struct table_rows *rows)
-{
-	return rows->only_wrong || rows->filter.text[0] != '\0';
-}
-
 /* The end of the last title, which may be shorter than its column. */
 static int table_pane_titles_end(const struct table_pane *pane, int left)
 {
@@ -610,82 +605,6 @@ static int table_pane_titles_end(const struct table_pane *pane, int left)
 	return end;
 }
 
-struct table_pane_match {
-	const struct filter *filter;
-	unsigned found; /* by what is on the screen */
-	char text[SCRATCH_SIZE];
-};
-
-static bool table_pane_match_term(void *user, const struct term *term)
-{
-	struct table_pane_match *match = user;
-	if (filter_search(match->filter, term->text, match->found) == match->found)
-		return false;
-	snprintf(match->text, sizeof(match->text), "%s %s", term->label, term->text);
-	text_trim_partial(match->text);
-	return true;
-}
-
-/* Writes why the filter matches a row, unless its cells show that. False if it finds no reason. */
-static bool table_pane_match_row(const struct table_pane *pane, const struct world_cluster *wc,
-				 int64_t now_ms, size_t row, struct table_pane_match *match)
-{
-	const struct table *table = pane->rows.table;
-	const struct terms_visitor visitor = { .visit = table_pane_match_term, .user = match };
-	char scratch[SCRATCH_SIZE];
-	char buffer[FIELD_TEXT_SIZE];
-	for (size_t i = 0; i < table->column_count && match->found != FILTER_ALL; i++) {
-		const struct field field = table_screen_cell(table, wc, row, i, now_ms, scratch);
-		const char *text = field.type == FIELD_NONE ? "" : field_text(&field, buffer);
-		if (pane->shown[i] > 0 && (i == 0 || text_width(text) <= pane->shown[i]))
-			match->found =
-				filter_search(match->filter, short_names_in(text), match->found);
-	}
-	if (match->found == FILTER_ALL ||
-	    (match->filter->plain && terms_of_row(table, wc, row, &visitor)))
-		return true;
-	for (size_t i = 0; i < table->column_count; i++) {
-		const struct field field = table->columns[i].get(wc, row, now_ms, scratch);
-		if (field.type != FIELD_NONE && pane->shown[i] == 0 &&
-		    table_pane_match_term(match,
-					  &(struct term){ .label = table->columns[i].title,
-							  .text = field_text(&field, buffer) }))
-			return true;
-	}
-	return false;
-}
-
-/* The same for the selected row. One that is only listed as a parent gives its child's reason. */
-static void table_pane_find_match(const struct table_pane *pane, const struct world_cluster *wc,
-				  int64_t now_ms, struct table_pane_match *match)
-{
-	const struct table_rows *rows = &pane->rows;
-	if (!rows->filter.is_set || rows->filter.inverted)
-		return;
-	for (size_t i = pane->list.cursor; i < rows->count; i++) {
-		if (table_pane_match_row(pane, wc, now_ms, rows->items[i], match) ||
-		    rows->table->depth == NULL || i + 1 == rows->count ||
-		    table_pane_row_depth(rows, wc, i + 1) <= table_pane_row_depth(rows, wc, i))
-			return;
-	}
-}
-
-/* Appends the filters, the number of hidden rows, and `match` unless it is "". */
-static void table_pane_write_filter(const struct table_rows *rows, const char *match,
-				    struct bytes *note)
-{
-	if (rows->only_wrong)
-		bytes_append_string(note, "problems only · ");
-	if (rows->filter.text[0] != '\0')
-		bytes_printf(note, "/%s · ", rows->filter.text);
-	if (rows->only_wrong)
-		bytes_printf(note, "%zu hidden", rows->total - rows->hidden_count - rows->count);
-	else
-		bytes_printf(note, "%zu of %zu", rows->count, rows->total);
-	if (match[0] != '\0')
-		bytes_printf(note, " · matches %s", short_names_keep(match));
-}
-
 /* Finds out whether the note about filters fits beside the titles. If not, it is drawn below the rows, which leave a
  * line for it. */
 static void table_pane_place_filter(struct table_pane *pane, const char *match, struct rect rect)
@@ -693,9 +612,9 @@ static void table_pane_place_filter(struct table_pane *pane, const char *match, 
 	struct bytes note = { 0 };
 	size_t height = (size_t)pane->seen.height;
 	pane->filter_below = false;
-	if (!table_pane_is_filtered(&pane->rows) || (height < 2 && pane->rows.count > 0))
+	if (!table_filter_is_on(&pane->rows) || (height < 2 && pane->rows.count > 0))
 		return;
-	table_pane_write_filter(&pane->rows, match, &note);
+	table_filter_write(&pane->rows, match, &note);
 	int room = rect.x + rect.width - table_pane_titles_end(pane, rect.x) - 1;
 	pane->filter_below = text_width(note.data) > room;
 	bytes_done(&note);
@@ -704,41 +623,6 @@ static void table_pane_place_filter(struct table_pane *pane, const char *match, 
 		return;
 	pane->seen.height--;
 	list_scroll(&pane->list, pane->rows.count, pane->seen.height);
-}
-
-#define SEARCH_HINT_WIDTH 37
-
-/* Draws the note about filters below the rows. If no row is left, the note explains that this is no fault, and names
- * the key that shows all. */
-static void table_pane_draw_filter(const struct table_pane *pane, const char *match,
-				   struct surface *surface, struct rect rect)
-{
-	const struct table_rows *rows = &pane->rows;
-	struct bytes text = { 0 };
-	char key[KEY_NAME_SIZE];
-	bool filtered = rows->filter.text[0] != '\0';
-	size_t below = MIN(rows->count - pane->list.top, (size_t)pane->seen.height);
-	if (rows->count == 0 && rows->total > 0 && table_pane_is_filtered(rows))
-		bytes_printf(&text, "%s%s; %s shows all %zu.",
-			     !filtered          ? "No problems here"
-			     : rows->only_wrong ? "No problems match /"
-						: "Nothing matches /",
-			     rows->filter.text,
-			     binding_key_label(filtered ? BINDING_PEEL : BINDING_ONLY_WRONG, key),
-			     rows->total - rows->hidden_count);
-	else if (pane->filter_below)
-		table_pane_write_filter(rows, match, &text);
-	if (rows->count == 0 && text.len > 0 && filtered &&
-	    text_width(text.data) + SEARCH_HINT_WIDTH <= rect.width - SPACE_SIGN)
-		bytes_printf(&text, " Press %s to search the whole cluster.",
-			     binding_key_label(BINDING_PALETTE, key));
-	if (text.len > 0)
-		surface_cut(surface, rect, rect.x + SPACE_SIGN, pane->seen.y + (int)below,
-			    rect.width - SPACE_SIGN, ROLE_MATCH, text.data);
-	else if (rows->total == 0)
-		surface_text(surface, rect, rect.x + SPACE_SIGN, pane->seen.y, -1, ROLE_DIM,
-			     "None.");
-	bytes_done(&text);
 }
 
 /* Writes notes about the rows: filters, marked rows and those that are gone, else the position in a table that is
@@ -753,7 +637,7 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 		rows->table->folds_row != NULL && keyset_is_empty(&rows->folded);
 	const size_t listed = has_default_folds ? rows->count : rows->total - rows->hidden_count;
 	bool follows = pane->follow && !rows->table->newest_first;
-	bool shows_filter = table_pane_is_filtered(rows) && !pane->filter_below;
+	bool shows_filter = table_filter_is_on(rows) && !pane->filter_below;
 	/* Events are never gone: their lines are merged. */
 	if (rows->table->newest_first || pane->node_stirs)
 		gone_count = 0;
@@ -766,8 +650,8 @@ static enum role table_pane_write_notes(const struct table_pane *pane, const cha
 	if (follows)
 		bytes_append_string(note, "follows newest · ");
 	if (shows_filter)
-		table_pane_write_filter(rows, match, note);
-	else if (!table_pane_is_filtered(rows) && rows->count < listed &&
+		table_filter_write(rows, match, note);
+	else if (!table_filter_is_on(rows) && rows->count < listed &&
 		 !table_pane_hides_by_default(rows->table))
 		bytes_printf(note, "%zu of %zu", rows->count, listed);
 	else if (rows->count > (size_t)pane->seen.height || note->len > 0)
@@ -911,15 +795,18 @@ void table_pane_draw(struct table_pane *pane, const struct world_cluster *wc, in
 	table_pane_lay_out(pane, wc, now_ms,
 			   rect.width - (pane->wants.kept > 0 ? pane->wants.kept + 1 : 0));
 	table_pane_place_beside(pane, rect);
-	struct table_pane_match match = { .filter = &pane->rows.filter };
-	table_pane_find_match(pane, wc, now_ms, &match);
-	table_pane_place_filter(pane, match.text, rect);
+	char match[SCRATCH_SIZE];
+	table_filter_explain(&pane->rows, pane->list.cursor, pane->shown, wc, now_ms, match);
+	table_pane_place_filter(pane, match, rect);
 	table_pane_compare_rows(pane, wc, now_ms);
 	pane->node_stirs =
 		pane->rows.table->layer != LAYER_NONE && table_pane_node_changed(wc, NULL, now_ms);
-	table_pane_draw_titles(pane, wc, now_ms, match.text, surface, rect);
+	table_pane_draw_titles(pane, wc, now_ms, match, surface, rect);
 	table_pane_draw_rows(pane, wc, now_ms, surface, focus);
-	table_pane_draw_filter(pane, match.text, surface, rect);
+	const int drawn = (int)MIN(pane->rows.count - pane->list.top, (size_t)pane->seen.height);
+	table_filter_draw(&pane->rows, pane->filter_below ? match : NULL, surface,
+			  (struct rect){ rect.x, pane->seen.y + drawn, rect.width,
+					 pane->seen.height - drawn });
 }
 
 bool table_pane_is_free(const struct table_pane *pane, int x, int width)
@@ -936,7 +823,7 @@ static int table_pane_lines_of(size_t rows)
 int table_pane_height(struct table_pane *pane, const struct world_cluster *wc, int64_t now_ms)
 {
 	table_pane_update(pane, wc, now_ms);
-	bool hidden = table_pane_is_filtered(&pane->rows) && pane->rows.count < pane->rows.total;
+	bool hidden = table_filter_is_on(&pane->rows) && pane->rows.count < pane->rows.total;
 	return table_pane_lines_of(pane->rows.count) + hidden;
 }
 
