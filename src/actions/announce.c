@@ -496,9 +496,7 @@ static void announce_share(void *user)
 		.until_ms = note->id + note->took_ms,
 		.user = note->user,
 		.reason = note->reason,
-		.what = note->verb == ACTION_UNDO
-				? arena_printf(a->arena, "%s %s", note->command, note->object)
-				: note->command,
+		.what = action_note_request(note, a->arena),
 		.settings = announce_list_overrides(a->plan, note->changed, cluster->cib, a->arena),
 		.epoch = shared_state_epoch(cluster),
 	};

@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/slice.h"
 #include "base/text.h"
+#include "model/action_phrase.h"
 #include "model/note_field.h"
 
 #define VERSION "1/"
@@ -221,32 +222,46 @@ const char *action_note_impact(const struct action_note *note, struct arena *are
 			    CLOCK_DURATION(MAX((note->down_ms + 500) / 1000, 1) * 1000));
 }
 
-/* An undo quotes what it reverses, and screens shorten no names between quotation marks. */
-static const char *action_note_object(const struct action_note *note, struct arena *arena)
+/* Without a verb, the object is the quoted command. An undo quotes what it reverses, and screens
+ * shorten no names between quotation marks. */
+static struct action_verb_forms action_note_phrase(const struct action_note *note,
+						   struct arena *arena, const char **object)
 {
-	const char *object = note->object;
-	if (note->verb != ACTION_UNDO || object[0] != '"')
-		return object;
-	const size_t len = strlen(++object);
-	return arena_printf(arena, "the request to %.*s",
-			    (int)(len - (len > 0 && object[len - 1] == '"')), object);
+	*object = note->object;
+	const enum action_verb verb = note->verb != ACTION_OTHER
+					      ? note->verb
+					      : action_phrase_find(note->command, arena, object);
+	if (verb == ACTION_OTHER) {
+		*object = arena_printf(arena, "\"%s\"", note->command);
+		return (struct action_verb_forms){ "run", "running", "ran" };
+	}
+	if (verb == ACTION_UNDO && **object == '"') {
+		const char *quoted = *object + 1;
+		const size_t len = strlen(quoted);
+		*object = arena_printf(arena, "the request to %.*s",
+				       (int)(len - (len > 0 && quoted[len - 1] == '"')), quoted);
+	}
+	return action_verb_forms(verb);
 }
 
 const char *action_note_deed(const struct action_note *note, struct arena *arena)
 {
-	if (note->verb == ACTION_OTHER)
-		return arena_printf(arena, "%s is running \"%s\"", note->user, note->command);
-	return arena_printf(arena, "%s is %s %s", note->user,
-			    action_verb_forms(note->verb).progressive,
-			    action_note_object(note, arena));
+	const char *object;
+	const struct action_verb_forms forms = action_note_phrase(note, arena, &object);
+	return arena_printf(arena, "%s is %s %s", note->user, forms.progressive, object);
+}
+
+const char *action_note_request(const struct action_note *note, struct arena *arena)
+{
+	const char *object;
+	const struct action_verb_forms forms = action_note_phrase(note, arena, &object);
+	return arena_printf(arena, "%s %s", forms.imperative, object);
 }
 
 const char *action_note_past(const struct action_note *note, struct arena *arena)
 {
-	const struct action_verb_forms forms = action_verb_forms(note->verb);
-	const char *object = action_note_object(note, arena);
-	if (note->verb == ACTION_OTHER)
-		return arena_printf(arena, "%s ran \"%s\"", note->user, note->command);
+	const char *object;
+	const struct action_verb_forms forms = action_note_phrase(note, arena, &object);
 	if (note->outcome == NOTE_DONE)
 		return arena_printf(arena, "%s %s %s", note->user, forms.past, object);
 	return arena_printf(arena, "%s %s to %s %s", note->user,
@@ -261,12 +276,11 @@ const char *action_note_summary(const struct action_note *note, struct arena *ar
 			    arena_prefixed(arena, ": ", outcome), action_note_reason(note, arena));
 }
 
-/* An undo has no arguments, so only its object says what it is about. */
-const char *action_note_author(const struct action_note *note, struct arena *arena)
+const char *action_note_author(const struct action_note *note, const char *request,
+			       struct arena *arena)
 {
-	const bool is_undo = note->verb == ACTION_UNDO;
-	return arena_printf(arena, "%s with holter: %s%s%s%s", note->user, note->command,
-			    is_undo ? " " : "", is_undo ? note->object : "",
+	return arena_printf(arena, "%s, to %s%s", note->user,
+			    request != NULL ? request : action_note_request(note, arena),
 			    action_note_reason(note, arena));
 }
 

@@ -106,8 +106,12 @@ int64_t action_note_span_ms(const struct action_note *note);
 /* Whether a list has PREFIXNAME. `name` may be NULL. */
 bool action_note_has(const char *list, const char *prefix, const char *name);
 
-/* `oper with holter: standby node3 ("new disk")` */
-const char *action_note_author(const struct action_note *note, struct arena *arena);
+/* `put node3 in standby` */
+const char *action_note_request(const struct action_note *note, struct arena *arena);
+
+/* After "by": `oper, to put node3 in standby ("new disk")`. `request` is NULL for the note's own. */
+const char *action_note_author(const struct action_note *note, const char *request,
+			       struct arena *arena);
 
 /* While it runs: `oper is moving web to node2`. */
 const char *action_note_deed(const struct action_note *note, struct arena *arena);

@@ -85,7 +85,7 @@ class Events(Told):
         self.put("mars/holter-audit.log", line.format("12:01:00Z", "begun") + line.format("12:01:09Z", "done: web was interrupted for 3.8 s, 4.0 s expected"))
         event, = self.events()
         self.assertEqual((event["kind"], event["time"][11:19], event["node"]), ("action", "12:01:00", "mars"))
-        self.assertEqual(event["text"], 'ada ran "standby venus" with holter: done: web was interrupted for 3.8 s, 4.0 s expected')
+        self.assertEqual(event["text"], 'ada put venus in standby: web was interrupted for 3.8 s, 4.0 s expected')
 
     def test_a_start_that_took_the_place_of_a_stop(self):
         """A restart leaves its start alone; a reload is written down as a start, too, and only digests tell it."""
@@ -250,7 +250,7 @@ class Events(Told):
         self.assertEqual((action["kind"], action["node"], action["changed"]), ("action", "mars", "standby@mars"))
         self.assertEqual(action["text"], 'ada put mars in standby ("new disk"); took 5s')
         self.assertEqual((own["cause"], stop["story"]), (action["id"], action["id"]))
-        self.assertIn("(ada with holter)", own["text"])
+        self.assertIn("(ada)", own["text"])
         self.assertEqual([(e["kind"], e["cause"], "ada" in e["text"]) for e in others], [("configuration", None, False)] * 3)
 
     @staticmethod

@@ -210,7 +210,7 @@ date +%N | put epoch
         self.press(terminal, b"3", b"vip", b"web", b"Configuration")
         self.press(terminal, b"  ", b"2 marked")
         self.press(terminal, b"a", b"2 marked: resources")
-        self.press(terminal, b"r", b"restart: vip and 1 more", b"Type the name to confirm: vip")
+        self.press(terminal, b"r", b"restart vip and 1 more", b"Type the name to confirm: vip")
         terminal.type(b"vip\t\t\r")
         terminal.read_until(lambda _: os.path.exists(f"{self.lab}/stopped-web"))
         terminal.child.kill()

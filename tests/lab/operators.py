@@ -231,7 +231,7 @@ def operators_see_each_others_actions(lab):
             with held(gate):
                 move = ada.start("move", "slow", there, "--yes=slow")
                 console.see(f"PLANNED: ada is moving slow to {there}")
-                console.see(f"by +ada with holter: move slow {there}")
+                console.see(f"by +ada, to move slow to {there}")
                 lab.out("node2", "crm_attribute", "--node=node1", "--name=news", "--update=by-hand")
             output = move.communicate(timeout=180)[0]
             assert move.returncode == 0, output
@@ -243,11 +243,11 @@ def operators_see_each_others_actions(lab):
             console.keys(*(["node3"] if named else []), "C-r", "new disk/2", "Enter", *([] if named else ["Enter"]))
             console.see("done and verified")
             console.keys("Escape")
-            console.see(r'by +bob with holter: standby node3 \("new disk/2"\)', lost="if unintended|PLANNED")
+            console.see(r'by +bob, to put node3 in standby \("new disk/2"\)', lost="if unintended|PLANNED")
 
         ada.do("ban", "slow", "node3", "--reason=\x1b[2Jtest", "--yes=slow")
         with lab.console("node1", environment=[f"XDG_STATE_HOME={ada.state}"], columns=160) as console:
-            console.see(r'by +bob with holter: standby node3 \("new disk/2"\)', lost="if unintended")
+            console.see(r'by +bob, to put node3 in standby \("new disk/2"\)', lost="if unintended")
         state = f"XDG_STATE_HOME={lab.empty_folder()}"
         events = json.loads(lab.out("node3", "env", state, lab.holter, "events", "--format=json"))["events"]
         shown = "\n".join(event["text"] for event in events)
@@ -273,22 +273,22 @@ def an_action_owns_what_it_leaves_behind(lab):
     with restored(lab, *lifted, "crm_resource --clear --resource=batch"), lab.console("node2", environment=bob, columns=160) as console:
         console.see(live("Pacemaker live"))
         ada.do("ban", "batch", idle, "--lifetime=2h", "--reason=new disk", "--yes=batch")
-        ban = rf'by +ada with holter: ban batch {idle}.*\("new disk"\)'
+        ban = rf'by +ada, to ban batch from {idle}.*\("new disk"\)'
         console.see(ban, lost="leftover|in progress|if unintended")
         console.see(r"it expires at \d")
         console.see(r"changed .*, probably when ada banned batch")
         status = lab.run("node3", "env", *bob, lab.holter, "status", LONG_TIMEOUT).stdout
-        assert re.search(f"by ada with holter: ban batch {idle}", " ".join(status.split())) and status.count("batch is banned") == 1, status
+        assert re.search(f"by ada, to ban batch from {idle}", " ".join(status.split())) and status.count("batch is banned") == 1, status
         for pause, resume in (("unmanage",), ("manage",)), (("resource-maintenance", "on"), ("resource-maintenance", "off")):
             ada.do(*pause, "batch", "--reason=fix", "--yes=batch")
-            owner = rf'by +ada with holter: {" ".join(pause)} batch \("fix"\)'
+            owner = r'by +ada, to (set batch to unmanaged|put batch in maintenance) \("fix"\)'
             console.see(owner, lost="if unintended")
             with lab.console("node3", environment=[f"XDG_STATE_HOME={lab.empty_folder()}"], columns=160) as new:
                 new.see(owner, lost="if unintended")
             ada.do(*resume, "batch", "--yes=batch")
             console.see(ban, lost="will not start|WARNING")
         lab.out("node1", *meta.split(), "--set-parameter=is-managed", "--parameter-value=false")
-        console.see(r"│ +by +root via crm_resource", lost="with holter: (un)?manage")
+        console.see(r"│ +by +root via crm_resource", lost="ada, to set batch")
         lab.out("node1", *lifted[1].split())
         console.see(ban)
         lab.out("node1", "crm_resource", "--ban", "--resource=batch", f"--node={idle}", "--lifetime=PT3H")

@@ -100,8 +100,8 @@ def overrides_keep_their_owners_after_further_actions(lab):
     lab.wait("settled")
     ada = Login(lab, "node1", "ada")
     lifted = "crm_attribute --node=node3 --name=standby --delete", "crm_resource --clear --resource=batch"
-    owners = [rf'by +ada with holter: {command}.*\("{reason}"\)'
-              for command, reason in (("standby node3", "new disk"), ("ban batch node3", "too slow"), ("server-drain api/node2", "deploy"))]
+    owners = [rf'by +ada, to {command}.*\("{reason}"\)'
+              for command, reason in (("put node3 in standby", "new disk"), ("ban batch from node3", "too slow"), ("drain api/node2", "deploy"))]
     with restored(lab, *lifted, *FORGET):
         try:
             ada.do("server-drain", "api/node2", "--reason=deploy", "--yes=api/node2")
@@ -125,7 +125,7 @@ def overrides_keep_their_owners_after_further_actions(lab):
                 wall.see(r"api/node2 is draining.*\(for ([7-9]s|\d\ds|\d+m)")
                 for health in "down", "up":
                     lab.haproxy("node1", f"set server api/node2 health {health}")
-                wall.see("by possibly ada with holter: server-drain")
+                wall.see("by possibly ada, to drain")
                 lab.haproxy("node1", "set server api/node2 state ready")
                 wall.lose("api/node2 is draining")
                 lab.haproxy("node1", "set server api/node2 state drain")

@@ -112,7 +112,25 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	note.verb = ACTION_OTHER;
 	note.object = "move web to n2";
 	note = reread(&note, arena);
-	assert_string_equal(action_note_past(&note, arena), "oper ran \"move web n2\"");
+	assert_string_equal(action_note_past(&note, arena), "oper moved web to n2");
+	static const char *const logged[][2] = {
+		{ "standby n1", "oper put n1 in standby" },
+		{ "node-maintenance off n1", "oper took n1 out of maintenance" },
+		{ "ban web n1 --lifetime=2h", "oper banned web from n1" },
+		{ "set-meta web priority 5", "oper set priority of web to 5" },
+		{ "set-parameter db password", "oper set password of db" },
+		{ "fencing-cleanup", "oper cleaned up the fencing history" },
+		{ "unmanage web", "oper set web to unmanaged" },
+		/* It does not guess which word is what. */
+		{ "server-weight lb1 web/n1 50", "oper ran \"server-weight lb1 web/n1 50\"" },
+		{ "set-meta web description a b", "oper ran \"set-meta web description a b\"" },
+		{ "stop", "oper ran \"stop\"" },
+		{ "stopped web", "oper ran \"stopped web\"" },
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(logged); i++) {
+		note.command = logged[i][0];
+		assert_string_equal(action_note_past(&note, arena), logged[i][1]);
+	}
 	arena_free(arena);
 }
 
@@ -261,14 +279,14 @@ static void a_standby_is_the_operators_only_if_the_action_made_it(void **state)
 	n.items[0].by_person = true;
 	n.items[0].about = (struct entity){ .kind = ENTITY_NODE, .name = "n2" };
 	assert_string_equal(author_text(&n.wc, 0, n.arena),
-			    "oper with holter: move web n2 (\"new disk\")");
+			    "oper, to move web to n2 (\"new disk\")");
 	assert_true(author_find(&n.wc, 0, n.arena).is_intended);
 	n.items[0].since_ms = -1;
-	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly oper with holter"));
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly oper, to"));
 	/* Nobody has changed anything since, whatever the node's time zone is. */
 	struct stamp *changed = &n.summary->last_change;
 	changed->text = "Mon Nov 24 21:30:01 2025";
-	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "oper with holter"));
+	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "oper, to"));
 	changed->text = "Mon Nov 24 16:01:01 2025";
 	assert_true(text_has_prefix(author_text(&n.wc, 0, n.arena), "possibly "));
 	changed->text = "Tue Nov 25 16:00:01 2025";

@@ -25,7 +25,7 @@
 #include "support/test.h"
 
 #define NOW   BUILDER_NOW_MS
-#define OWNER "ada with holter: pause (\"new disk\")"
+#define OWNER "ada, to run \"pause\" (\"new disk\")"
 #define ROOT  "root via crm_resource on n1"
 
 #define BAN "cli-ban-app-on-n2"
@@ -195,7 +195,7 @@ static void events_name_the_operator_only_for_the_actions_change(void **state)
 	s.noted = BAN;
 	poll_at(w, 12, s);
 	struct events *events = events_new();
-	assert_string_equal(add_change(w, events, 11), "ada with holter changed the configuration");
+	assert_string_equal(add_change(w, events, 11), "ada changed the configuration");
 	assert_string_equal(add_change(w, events, 12), "root changed it");
 	events_free(events);
 	assert_string_equal(change_at(w, 17), "root changed it");
@@ -210,13 +210,11 @@ static void events_name_the_operator_if_the_cib_is_read_before_the_status(void *
 	struct events *events = events_new();
 	poll_at(w, 0, (struct setup){ 0 });
 	poll_at(w, 10, (struct setup){ .ban = BAN_UNTIL("2030"), .noted = BAN });
-	assert_string_equal(add_change(w, events, 11), "ada with holter changed the configuration");
+	assert_string_equal(add_change(w, events, 11), "ada changed the configuration");
 	poll_at(w, 13, (struct setup){ .noted = BAN });
 	events_credit_change(events, &w->history->old_values);
-	assert_string_equal(events_newest(events, 0)->text,
-			    "ada with holter changed the configuration");
-	assert_string_equal(add_change(w, events, 16),
-			    "possibly ada with holter changed the configuration");
+	assert_string_equal(events_newest(events, 0)->text, "ada changed the configuration");
+	assert_string_equal(add_change(w, events, 16), "possibly ada changed the configuration");
 	events_free(events);
 }
 

@@ -107,7 +107,7 @@ static void several_things_make_one_plan(void **state)
 	assert_non_null(plan);
 	assert_int_equal(plan->steps.count, 3);
 	assert_int_equal(plan->risk, RISK_STOPS);
-	assert_string_equal(plan->summary, "stop: batch and 2 more");
+	assert_string_equal(plan->summary, "stop batch and 2 more");
 	assert_string_equal(plan->target, "batch");
 	assert_string_equal(plan_step(plan, 1)->argv[2], "--resource=mail");
 	plan_free(plan);

@@ -271,7 +271,7 @@ static void a_later_change_is_the_cause_only_of_work_on_its_resource(void **stat
 static void a_slow_action_stays_the_author_of_its_own_change(void **state)
 {
 	static const char *const cases[][2] = {
-		{ "cli-ban", "ada with holter changed db-clone" },
+		{ "cli-ban", "ada changed db-clone" },
 		{ "cli-other", "root via crm_resource on n1 changed db-clone" },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {

@@ -278,14 +278,14 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		if (!planned && input->earlier_count == 0)
 			return false;
 		/* The name of the first is typed for all. */
-		if (!planned || done > 0)
+		if (!planned || done > 0) {
 			plan->target = earlier_target;
-		if (planned) {
-			risk = plan->risk > risk ? plan->risk : risk;
-		} else {
-			plan->steps.count = steps;
 			plan_summarize(plan, earlier_verb, "%s", text_or(earlier_object, ""));
 		}
+		if (planned)
+			risk = plan->risk > risk ? plan->risk : risk;
+		else
+			plan->steps.count = steps;
 		/* Two instances of a clone are the same clone, which is restarted once. */
 		if (!planned || plan_drop_repeated(plan, steps))
 			plan->expected.count = expected;
@@ -297,9 +297,12 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 	if (done == 0)
 		return false;
 	plan->risk = risk;
+	/* "put n1 and 2 more in standby" */
+	const char *object = plan->object;
+	const size_t first = strlen(text_has_prefix(object, plan->target) ? plan->target : object);
 	if (done > 1)
-		plan_summarize(plan, ACTION_OTHER, "%s: %s and %zu more", command->name,
-			       plan->target, done - 1);
+		plan_summarize(plan, plan->verb, "%.*s and %zu more%s", (int)first, object,
+			       done - 1, object + first);
 	return true;
 }
 

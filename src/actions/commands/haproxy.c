@@ -101,7 +101,8 @@ static const struct cluster_proxy *row_at(const struct command_input *input, con
 /* What a command does to one row. */
 struct row_command {
 	enum hap_type type;
-	enum action_verb verb; /* of its summary; ACTION_OTHER: the command's name */
+	enum action_verb verb; /* of its summary */
+	const char *part; /* precedes the row's name there: "the weight of "; or NULL */
 	const char *result; /* follows the row's name there: "in maintenance"; or NULL */
 	const char *
 		already; /* "in state drain": what a row is that needs nothing, where `needs` gives no reason */
@@ -140,10 +141,10 @@ static void aim(const struct command_input *input, struct plan *plan, const stru
 		proxy = next;
 	}
 	const char *name = row_name(proxy->row);
-	const char *lead = how->verb == ACTION_OTHER
-				   ? arena_printf(plan->arena, "%s ", input->command->name)
-				   : "";
-	const char *result = arena_prefixed(plan->arena, " ", how->result);
+	const char *lead = text_or(how->part, "");
+	const char *result = how->verb == ACTION_SET
+				     ? arena_prefixed(plan->arena, " to ", input->values[1])
+				     : arena_prefixed(plan->arena, " ", how->result);
 	const char *whole = strstr(input->values[0], "/*") == NULL ? name : proxy->row->proxy;
 	plan->target = arena_strdup(plan->arena, whole);
 	const bool is_server = how->type == HAP_SERVER;
@@ -584,9 +585,12 @@ ROW_COMMAND(drain, .type = HAP_SERVER, .verb = ACTION_DRAIN, .already = "drainin
 	    .needs = needs_drain, .plan = drain_row, .note = note_cookie)
 ROW_COMMAND(maint, .type = HAP_SERVER, .verb = ACTION_PUT, .result = "in maintenance",
 	    .already = "in maintenance", .needs = needs_maint, .plan = maint_row)
-ROW_COMMAND(weight, .type = HAP_SERVER, .plan = weight_row)
-ROW_COMMAND(shutdown, .type = HAP_SERVER, .plan = shutdown_row)
-ROW_COMMAND(health, .type = HAP_SERVER, .needs = needs_health, .plan = health_row)
+ROW_COMMAND(weight, .type = HAP_SERVER, .verb = ACTION_SET, .part = "the weight of ",
+	    .plan = weight_row)
+ROW_COMMAND(shutdown, .type = HAP_SERVER, .verb = ACTION_CLEAR, .part = "the sessions of ",
+	    .plan = shutdown_row)
+ROW_COMMAND(health, .type = HAP_SERVER, .verb = ACTION_SET, .part = "the health of ",
+	    .needs = needs_health, .plan = health_row)
 ROW_COMMAND(enable, .type = HAP_FRONTEND, .verb = ACTION_ENABLE, .already = "open",
 	    .needs = needs_enable, .plan = enable_row)
 ROW_COMMAND(disable, .type = HAP_FRONTEND, .verb = ACTION_DISABLE, .already = "disabled",

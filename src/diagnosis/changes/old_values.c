@@ -566,8 +566,8 @@ static void old_values_credit_to(struct old_value *f, struct arena *arena,
 	if (f->action != NULL || f->at_ms > until_ms)
 		return;
 	const char *doubt = is_first ? "" : "possibly ";
-	f->by = arena_printf(arena, "%s%s with holter", doubt, note->user);
-	f->action = arena_printf(arena, "%s%s", doubt, action_note_author(note, arena));
+	f->by = arena_printf(arena, "%s%s", doubt, note->user);
+	f->action = arena_printf(arena, "%s%s", doubt, action_note_author(note, NULL, arena));
 	f->is_intended = is_first;
 }
 

@@ -197,7 +197,7 @@ static struct event event_summaries_of_action(const struct summary_context *t,
 			   : action_note_summary(action, t->arena);
 	if (impact != NULL)
 		text = arena_printf(t->arena, "%s; the action reported %s", text, impact);
-	const char *command = is_running ? action_note_author(action, t->arena)
+	const char *command = is_running ? action_note_author(action, NULL, t->arena)
 					 : action_note_sentence(action, t->arena);
 	struct event summary = event_summaries_make(
 		t, event_summaries_action_id(t, action), text_or(action->node, ""),

@@ -242,7 +242,7 @@ static bool own_actions_has_predicted(const struct timeline_event *action,
 static void own_actions_sign(struct timeline_event *action, struct timeline_event *change,
 			     struct arena *arena)
 {
-	const char *author = arena_printf(arena, "%s with holter", action->action->user);
+	const char *author = action->action->user;
 	const char *settings =
 		change->settings == NULL ? NULL : strstr(change->settings, CONFIGURED_END);
 	change->text = change->detail = reported_with_author(arena, change->change, author);

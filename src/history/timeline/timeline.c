@@ -318,9 +318,16 @@ static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const s
 		event->later_ms = 1000;
 		event->subject = action->command;
 		event->author = action->user;
-		event->text = arena_printf(arena, "%s ran \"%s\" with holter: %s", action->user,
-					   action->command,
-					   text_or(action->outcome, "no outcome recorded"));
+		const char *outcome = text_or(action->outcome, action_note_audit_word(NOTE_OPEN));
+		const enum note_outcome known = action_note_parse_audit(outcome);
+		const struct action_note note = {
+			.user = action->user,
+			.command = action->command,
+			.reason = "",
+			.outcome = known == NOTE_OUTCOME_COUNT ? NOTE_OPEN : known,
+		};
+		event->text = arena_printf(arena, "%s%s", action_note_summary(&note, arena),
+					   outcome + strcspn(outcome, ":;"));
 	}
 	vec_done(&actions);
 }

@@ -213,6 +213,7 @@ struct author_clues {
 	const struct problem *problem;
 	const char *name;
 	const struct event *event; /* or NULL */
+	const char *request; /* of a shared entry, which has no note; else NULL */
 };
 
 /* Without `words` if the action cannot have caused the problem. */
@@ -230,7 +231,7 @@ static struct author author_of_note(const struct author_clues *clues,
 	const bool is_sure = p->since_ms >= 0 || clues->event != NULL ||
 			     (author_is_configured(p) && is_last_change);
 	const char *words = arena_printf(arena, "%s%s", is_sure ? "" : "possibly ",
-					 action_note_author(note, arena));
+					 action_note_author(note, clues->request, arena));
 	return (struct author){ .words = words, .action = words, .is_intended = is_sure };
 }
 
@@ -251,7 +252,6 @@ static struct author author_of_override(const struct world_cluster *wc, struct a
 {
 	const struct action_note note = { .id = entry->from_ms,
 					  .user = entry->user,
-					  .command = entry->what,
 					  .changed = entry->settings,
 					  .reason = entry->reason,
 					  .outcome = NOTE_DONE,
@@ -274,6 +274,7 @@ static struct author author_of_override(const struct world_cluster *wc, struct a
 	if (is_misdated && undated.since_ms > entry->until_ms + TOGETHER_MS)
 		undated.since_ms = -1;
 	clues.problem = &undated;
+	clues.request = entry->what;
 	return author_of_note(&clues, &note, is_untouched, arena);
 }
 
@@ -313,7 +314,7 @@ static struct author author_of_action(const struct world_cluster *wc, const stru
 	if (event != NULL && event->logged != TIMELINE_ACTION)
 		return (struct author){ .words = NULL };
 	const struct author noted =
-		author_of_notes(wc, &(struct author_clues){ p, name, event }, arena);
+		author_of_notes(wc, &(struct author_clues){ p, name, event, NULL }, arena);
 	if (noted.words != NULL)
 		return noted;
 	const char *logged = event == NULL ? NULL : event_statement(event).state;

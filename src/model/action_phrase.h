@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copyright The holter authors */
+
+/* What a command line of `holter do` means in words. Notes have their own, but an audit log has only
+ * the command, and a node's log can cut a note off after it. Pure. */
+
+#pragma once
+
+#include "model/action_verb.h"
+
+struct arena;
+
+/* For "standby node3": ACTION_PUT, and the `object` "node3 in standby". ACTION_OTHER, and no object,
+ * if it cannot tell which word is what. */
+enum action_verb action_phrase_find(const char *command, struct arena *arena, const char **object);
