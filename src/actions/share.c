@@ -23,9 +23,12 @@
 #include "collectors/collector.h"
 #include "engine/ask_daemon.h"
 #include "engine/engine.h"
+#include "model/action_note.h"
 #include "model/cib.h"
 #include "model/cluster.h"
 #include "model/note_field.h"
+#include "model/problem.h"
+#include "report/problems/author.h"
 
 /* A node loses its attributes when it leaves, which is what a standby is usually for. */
 #define COPIES 3
@@ -145,6 +148,51 @@ static void share_on_written(void *user, const struct outcome *outcome)
 		share_end(share);
 }
 
+/* Whether another tool has lifted all overrides of an entry, as far as this holter can tell. */
+static bool share_is_lifted(const struct shared_entry *e, const struct world_cluster *wc,
+			    struct arena *arena)
+{
+	const bool is_seen = strstr(e->settings, ACTION_NOTE_SERVER) == NULL
+				     ? wc->cluster->cib != NULL
+				     : wc->cluster->proxy_count > 0;
+	if (e->kind != SHARED_OVERRIDE || !is_seen ||
+	    e->until_ms + SHARED_STATE_LEARNING_MS > clock_wall_ms())
+		return false;
+	for (size_t i = 0; i < wc->problems->count; i++) {
+		if (action_note_has(e->settings, "", author_setting(wc, i, arena)))
+			return false;
+	}
+	return true;
+}
+
+static size_t share_measure(const struct shared_state *state, struct arena *arena)
+{
+	return strlen(shared_state_format(state, arena));
+}
+
+/* Only lifted overrides make way, the oldest first. An acknowledgment of many problems leaves half
+ * of the free room to the other operators. */
+static bool share_make_room(struct share *share, struct shared_state *next, size_t old_size)
+{
+	const struct world_cluster wc = engine_world(share->options.engine);
+	const bool is_broad = share->options.change.added_count > 1;
+	const size_t most =
+		(SHARED_STATE_SIZE_MAX + (is_broad ? old_size : SHARED_STATE_SIZE_MAX)) / 2;
+	size_t size = share_measure(next, share->arena);
+	for (size_t i = next->count; size > most && i-- > 0;) {
+		struct shared_entry *e = &next->entries[i];
+		if (!share_is_lifted(e, &wc, share->arena))
+			continue;
+		memmove(e, e + 1, (--next->count - i) * sizeof(*e));
+		size = share_measure(next, share->arena);
+	}
+	return size <= most ||
+	       error_set(&share->err,
+			 is_broad ? "too many problems at once; name one as CODE:SUBJECT"
+				  : "the shared state is full; remove old acknowledgments "
+				    "(holter ack --list)");
+}
+
 /* Sets the value and its holders. False if there is nothing to write, or with `err`. */
 static bool share_plan_round(struct share *share)
 {
@@ -156,8 +204,13 @@ static bool share_plan_round(struct share *share)
 	const struct shared_state old = shared_state_parse(newest, arena);
 	struct shared_state next =
 		shared_state_apply(&old, &share->options.change, clock_wall_ms(), arena);
-	const bool is_same =
-		same_text(shared_state_format(&next, arena), shared_state_format(&old, arena));
+	const char *old_value = shared_state_format(&old, arena);
+	const bool is_same = same_text(shared_state_format(&next, arena), old_value);
+	const struct shared_entry *spared = shared_state_find_spared(&old, &share->options.change);
+	if (is_same && spared != NULL)
+		return error_set(&share->err,
+				 "%s has acknowledged %s; to remove that, name it in full",
+				 spared->user, spared->what);
 	share->holder_count = share->written = 0;
 	bool is_spread = share_add_holders(share, cluster->pacemaker, true, newest);
 	is_spread &= share_add_holders(share, cluster->pacemaker, false, newest);
@@ -168,6 +221,8 @@ static bool share_plan_round(struct share *share)
 	if (share->rounds++ == ROUNDS_MAX)
 		return error_set(&share->err, "pacemaker-attrd did not keep it");
 	next.revision++;
+	if (!share_make_room(share, &next, strlen(old_value)))
+		return false;
 	share->value = shared_state_format(&next, arena);
 	return share_is_allowed(share, cluster) && share_is_private(share, cluster->pacemaker);
 }

@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/lines.h"
 #include "base/num.h"
+#include "base/same.h"
 #include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -62,7 +63,7 @@ struct shared_state shared_state_parse(const char *value, struct arena *arena)
 	struct shared_state state = { .revision = shared_state_next_revision(&rest) };
 	struct vec entries = { 0 };
 	while (state.revision > 0 && *rest != '\0') {
-		struct shared_entry entry;
+		struct shared_entry entry = { 0 };
 		if (shared_state_next_entry(&rest, arena, &entry))
 			VEC_PUSH(&entries, struct shared_entry, entry);
 	}
@@ -87,14 +88,9 @@ const char *shared_state_format(const struct shared_state *state, struct arena *
 {
 	struct bytes out = { 0 };
 	bytes_printf(&out, VERSION "%" PRId64 "/", state->revision);
-	size_t whole = out.len;
-	for (size_t i = 0; i < state->count; i++) {
+	for (size_t i = 0; i < state->count; i++)
 		shared_state_put_entry(&out, &state->entries[i]);
-		if (out.len > SHARED_STATE_SIZE_MAX)
-			break;
-		whole = out.len;
-	}
-	return arena_strndup(arena, arena_take(arena, &out), whole);
+	return arena_take(arena, &out);
 }
 
 static const char *shared_state_subtract(const char *list, const char *others, struct arena *arena)
@@ -108,15 +104,40 @@ static const char *shared_state_subtract(const char *list, const char *others, s
 	return arena_take(arena, &kept);
 }
 
-static bool shared_state_has_ended(const struct shared_entry *e, const struct shared_change *change,
-				   int64_t now_ms, struct arena *arena)
+/* The subject of an acknowledgment with the change's code, or NULL. */
+static const char *shared_state_subject(const struct shared_entry *e,
+					const struct shared_change *change)
 {
-	if (e->kind != SHARED_ACK)
-		return false;
-	const char *key = arena_printf(arena, "%s:%s", text_or(change->code, ""),
-				       text_or(change->subject, ""));
-	return e->until_ms <= now_ms || (change->subject == NULL ? text_has_prefix(e->what, key)
-								 : strcmp(e->what, key) == 0);
+	const char *code = text_or(change->code, "");
+	const size_t len = strlen(code);
+	return e->kind == SHARED_ACK && strncmp(e->what, code, len) == 0 && e->what[len] == ':'
+		       ? e->what + len + 1
+		       : NULL;
+}
+
+static bool shared_state_has_ended(const struct shared_entry *e, const struct shared_change *change,
+				   int64_t now_ms)
+{
+	const char *subject = shared_state_subject(e, change);
+	if (e->kind == SHARED_ACK && e->until_ms <= now_ms)
+		return true;
+	if (same_text(subject, text_or(change->subject, "")) && change->added_count == 0)
+		return true;
+	/* The attribute has the login as it has stored it. */
+	char user[NOTE_FIELD_USER_SIZE];
+	return same_text(subject, text_or(change->subject, subject)) &&
+	       same_text(e->user, text_clean(text_or(change->user, ""), user, sizeof(user)));
+}
+
+const struct shared_entry *shared_state_find_spared(const struct shared_state *state,
+						    const struct shared_change *change)
+{
+	for (size_t i = 0; change->added_count == 0 && i < state->count; i++) {
+		if (change->subject == NULL &&
+		    shared_state_subject(&state->entries[i], change) != NULL)
+			return &state->entries[i];
+	}
+	return NULL;
 }
 
 /* A fixed order lets two writers agree on the result. */
@@ -147,7 +168,7 @@ struct shared_state shared_state_apply(const struct shared_state *state,
 		if (e.epoch == change->from_epoch && e.epoch > 0)
 			e.epoch = change->to_epoch;
 		if ((!had_settings || e.settings[0] != '\0') &&
-		    !shared_state_has_ended(&e, change, now_ms, arena))
+		    !shared_state_has_ended(&e, change, now_ms))
 			next.entries[next.count++] = e;
 	}
 	qsort(next.entries, next.count, sizeof(*next.entries), shared_state_newest_first);

@@ -22,6 +22,13 @@ struct cluster;
 
 enum shared_kind { SHARED_ACK, SHARED_OVERRIDE, SHARED_KIND_COUNT };
 
+enum shared_cover {
+	SHARED_COVERS_NOT,
+	SHARED_MAY_COVER, /* holter cannot tell whether the incident began before it */
+	SHARED_COVERS,
+	SHARED_OUTGROWN, /* its incident has been worse since; only in an entry */
+};
+
 /* Texts are never NULL. Times are by the wall clock of the operator's host. */
 struct shared_entry {
 	enum shared_kind kind;
@@ -29,7 +36,7 @@ struct shared_entry {
 	int64_t until_ms; /* when it expires, or the action ended */
 	const char *user;
 	const char *reason;
-	const char *what; /* the problem as CODE:SUBJECT, or the action's command */
+	const char *what; /* the problem as CODE:SUBJECT, or action_note_request() */
 	const char *settings; /* the overrides that it is about, as in action_note.changed */
 	int64_t epoch; /* of the CIB, up to which nobody has changed these; 0: unknown */
 
@@ -40,6 +47,10 @@ struct shared_entry {
 		int64_t percent; /* of requests that were failing; 0: none were counted */
 		int64_t causes;
 	} harm;
+
+	/* The reader's own memory, which is not in the attribute (shared_ack_follow()). */
+	enum shared_cover cover;
+	const char *incident; /* the id of the one that it covers, or NULL */
 };
 
 /* A problem that needs the CIB, a simulation or request counts appears this long after a start at
@@ -62,6 +73,7 @@ struct shared_change {
 	bool is_ahead; /* it is an acknowledgment of a problem that is not active */
 	const char *code; /* ends the acknowledgments of this problem */
 	const char *subject; /* NULL: with any subject */
+	const char *user; /* another login's end only if a removal names their problem in full */
 	const char *settings; /* that the action has changed; earlier entries lose them */
 	int64_t from_epoch; /* the CIB's, before and after the action */
 	int64_t to_epoch;
@@ -70,7 +82,7 @@ struct shared_change {
 /* Anything that is no state of this version gives an empty one. Invalid entries are skipped. */
 struct shared_state shared_state_parse(const char *value, struct arena *arena);
 
-/* The oldest entries are left out if they do not fit. */
+/* It can be longer than SHARED_STATE_SIZE_MAX, and no reader would accept that. */
 const char *shared_state_format(const struct shared_state *state, struct arena *arena);
 
 /* The same revision with the change, and without what has expired. Applying it twice changes
@@ -78,6 +90,10 @@ const char *shared_state_format(const struct shared_state *state, struct arena *
 struct shared_state shared_state_apply(const struct shared_state *state,
 				       const struct shared_change *change, int64_t now_ms,
 				       struct arena *arena);
+
+/* An acknowledgment that the change was to remove, but that is another login's; or NULL. */
+const struct shared_entry *shared_state_find_spared(const struct shared_state *state,
+						    const struct shared_change *change);
 
 /* The copy with the highest revision in the output of `attrd_updater --query --all`, or NULL. */
 const char *shared_state_find_newest(const struct bytes *answer, struct arena *arena);

@@ -49,7 +49,9 @@ class Shared(Screen):
         self.assertRegex(self.holter("ack", "--list", env=self.bob), r"^shared: node-standby:n1 until \S+ by ann \(new disk\)$")
         for command in "console", "wall":
             self.watch(command).wait_for(SHOWN.encode())
-        self.holter("ack", "node-standby", "--for=0", env=self.bob)
+        self.assertIn("ann has acknowledged node-standby:n1", self.holter("ack", "node-standby", "--for=0", env=self.bob))
+        self.assertIn(SHOWN, self.holter("status", env=self.bob))
+        self.holter("ack", "node-standby:n1", "--for=0", env=self.bob)
         self.assertNotIn("ack by", self.holter("status", env=self.bob))
 
     def test_a_shared_ack_changes_nothing_for_scripts(self):
@@ -111,6 +113,36 @@ class Shared(Screen):
         self.holter(*ACK)
         self.assertRegex(self.get("attrd/holter-shared@n2"), r'value="1/2/ack/.*/ann/.*/eve/')
 
+    def fill(self, entry):
+        """The state has room for no further entry."""
+        entries = [entry % f"{n:03}" for n in range(8180 // len(entry % "000"))]
+        value = "1/1/" + "".join(entries)
+        self.put("attrd/holter-shared@n1", f'name="holter-shared" host="n1" value="{value}"\n')
+        return value
+
+    def test_a_full_state_keeps_what_others_have_written(self):
+        self.put("standby")
+        value = self.fill("ack/1000/99999999999999/0/3/0/0/1/eve///server-down%%3Aweb%s/")
+        self.assertIn("not shared with other operators: the shared state is full", self.holter(*ACK))
+        self.assertIn(f'"{value}"', self.get("attrd/holter-shared@n1"))
+
+    def test_only_a_lifted_override_makes_room(self):
+        self.put("standby")
+        value = self.fill("override/2000/3000/0/0/0/0/0/eve//cli-ban-%s/ban/")
+        oldest = "override/1000/3000/0/0/0/0/0/eve//standby@n1/put/"
+        self.put("attrd/holter-shared@n1", self.get("attrd/holter-shared@n1").replace(value, value[:value.rindex("override")] + oldest))
+        self.assertRegex(self.holter(*ACK), "by ann shared with other operators$")
+        self.assertIn(oldest, self.get("attrd/holter-shared@n2"))
+        self.assertGreater(self.get("attrd/holter-shared@n2").count("cli-ban"), value.count("cli-ban") - 5)
+
+    def test_a_broad_ack_is_refused_before_it_takes_the_others_room(self):
+        self.sources[-1] = f"--haproxy=file:{self.lab}/stats.csv"
+        for count, said in (100, "too many problems at once"), (3, "by ann shared with other operators"):
+            rows = "".join(f"app{n},s,DOWN,2,\napp{n},BACKEND,DOWN,1,\n" for n in range(count))
+            self.put("stats.csv", "# pxname,svname,status,type,\n" + rows)
+            self.assertEqual(self.copies(), [])
+            self.assertIn(said, self.holter("ack", "backend-down", "--for=1h", "--by=ann"))
+
     def test_the_roles_for_sudo_allow_each_call(self):
         self.put("standby")
         self.put("bin/sudo", SUDO.replace('!= -l ] || exit 0', '!= -l ] || exec echo "    (root) NOPASSWD: ALL"'), 0o755)
@@ -125,11 +157,11 @@ class Shared(Screen):
         self.assertEqual(self.do("standby", "n1", "--yes", "--reason=new disk").returncode, 0)
         for path in glob.glob(f"{self.lab}/attrd/holter-[ar]*"):
             os.remove(path)
-        owner = 'with holter: standby n1 ("new disk")'
-        self.assertRegex(self.holter("status", env=self.bob), r"by \S+ with holter: standby n1")
+        owner = ', to put n1 in standby ("new disk")'
+        self.assertRegex(self.holter("status", env=self.bob), r"by \S+, to put n1 in standby")
         self.watch("wall").wait_for(owner.encode())
         self.put("epoch", "9\n")
-        self.assertRegex(self.holter("status", env=self.bob), r"by possibly \S+ with holter: standby n1")
+        self.assertRegex(self.holter("status", env=self.bob), r"by possibly \S+, to put n1 in standby")
 
     def test_an_action_with_more_settings_than_its_note_holds_is_shared_once(self):
         balancer = self.balancer

@@ -149,20 +149,29 @@ static void the_highest_valid_revision_wins(void **state)
 	bytes_done(&answer);
 }
 
-static void a_full_state_loses_its_oldest_entries(void **state)
+static void an_ack_replaces_only_those_of_its_own_login(void **state)
 {
-	for (int i = 0; i < 130; i++)
-		add(entry_of(SHARED_OVERRIDE, "standby",
-			     arena_printf(scene.arena, "standby@n%d", i)));
-	assert_in_range(shared.count, 100, 129);
-	assert_string_equal(shared.entries[0].settings, "standby@n129");
+	SEE(5, server_down("neutron", "ctl2"));
+	struct shared_entry bob = entry_of(SHARED_ACK, "server-down:neutron/ctl2", "");
+	bob.user = "bob";
+	apply((struct shared_change){
+		.added = &bob, .added_count = 1, .code = "server-down", .user = "bob" });
+	acknowledge("server-down", NULL, HOUR_MS);
+	acknowledge("server-down", "neutron/ctl2", HOUR_MS);
+	assert_int_equal(shared.count, 2);
+	acknowledge("server-down", NULL, 0);
+	assert_int_equal(shared.count, 1);
+	assert_string_equal(shared.entries[0].user, "bob");
+	acknowledge("server-down", "neutron/ctl2", 0);
+	assert_int_equal(shared.count, 0);
 }
 
 static void an_action_ends_only_the_entries_of_what_it_changes(void **state)
 {
 	add(entry_of(SHARED_OVERRIDE, "evacuate n2", "#server@web/n2 standby@n2"));
 	const struct shared_entry ack = entry_of(SHARED_ACK, "node-standby:n2", "standby@n2");
-	apply((struct shared_change){ .added = &ack, .added_count = 1, .code = "node-standby" });
+	apply((struct shared_change){
+		.added = &ack, .added_count = 1, .code = "node-standby", .user = "ann" });
 	apply((struct shared_change){ .settings = "standby@n22", .from_epoch = 7, .to_epoch = 8 });
 	assert_int_equal(shared.count, 2);
 	/* Somebody else has made epoch 9. */
@@ -240,6 +249,50 @@ static void an_ack_covers_nothing_worse(void **state)
 	assert_int_equal(cover(), SHARED_COVERS_NOT);
 }
 
+/* As an engine does after each look. */
+static enum shared_cover followed_cover(void)
+{
+	const struct shared_state earlier = shared;
+	shared = shared_state_parse(shared_state_format(&earlier, scene.arena), scene.arena);
+	problems->shared = &shared;
+	shared_ack_follow(problems, &(struct problems){ .shared = &earlier });
+	shared.entries[0].incident = arena_strdup(scene.arena, shared.entries[0].incident);
+	return cover();
+}
+
+static void an_ack_that_was_outgrown_does_not_come_back(void **state)
+{
+	SEE(5, failing(10, SEVERITY_WARNING));
+	acknowledge("application-errors", "nova_osapi", HOUR_MS);
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	SEE(1, failing(40, SEVERITY_WARNING));
+	assert_int_equal(followed_cover(), SHARED_COVERS_NOT);
+	SEE(10, failing(10, SEVERITY_WARNING));
+	assert_int_equal(followed_cover(), SHARED_COVERS_NOT);
+	acknowledge("application-errors", "nova_osapi", HOUR_MS);
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+}
+
+static void an_ack_lasts_while_its_incident_improves(void **state)
+{
+	services_hit = 3;
+	SEE(5, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	acknowledge("node-unclean", "ctl2", HOUR_MS);
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	services_hit = 0;
+	SEE(20, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	services_hit = 1;
+	SEE(20, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	services_hit = 0;
+	SEE(20, server_down("neutron", "ctl2"), server_down("nova_osapi", "ctl2"));
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	CALM(200);
+	SEE(1, on_node(PROBLEM_NODE_UNCLEAN, "ctl2"));
+	assert_int_equal(followed_cover(), SHARED_COVERS_NOT);
+}
+
 static void an_ack_covers_no_further_service(void **state)
 {
 	services_hit = 1;
@@ -289,12 +342,14 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		TEST(any_text_comes_back_clean_and_sudo_allows_its_value),
 		TEST(the_highest_valid_revision_wins),
-		TEST(a_full_state_loses_its_oldest_entries),
+		TEST(an_ack_replaces_only_those_of_its_own_login),
 		TEST(an_action_ends_only_the_entries_of_what_it_changes),
 		TEST(an_ack_follows_its_incident_and_covers_no_later_one),
 		TEST(a_new_console_says_if_it_cannot_date_the_incident),
 		TEST(a_problem_that_a_new_console_finds_late_may_be_the_acknowledged_one),
 		TEST(an_ack_covers_nothing_worse),
+		TEST(an_ack_that_was_outgrown_does_not_come_back),
+		TEST(an_ack_lasts_while_its_incident_improves),
 		TEST(an_ack_covers_no_further_service),
 		TEST(an_ack_covers_no_further_node),
 		TEST(an_ack_expires_can_be_removed_and_is_never_ahead),

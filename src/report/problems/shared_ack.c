@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
+#include "base/same.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "diagnosis/changes/old_values.h"
@@ -34,20 +35,29 @@ static struct shared_harm shared_ack_measure(const struct problems *problems,
 	return harm;
 }
 
-static bool shared_ack_is_worse(struct shared_harm now, struct shared_harm then)
+static bool shared_ack_has_code(const struct shared_entry *ack, enum problem_code id)
 {
-	return now.severity > then.severity || now.services > then.services ||
-	       now.causes > MAX(then.causes, 1) ||
-	       problem_fails_much_more(now.percent, then.percent);
+	const char *code = problem_code_name(id);
+	return text_has_prefix(ack->what, code) && ack->what[strlen(code)] == ':';
+}
+
+static bool shared_ack_is_worse(const struct shared_entry *ack, const struct item *item,
+				const struct live_incident *incident)
+{
+	const struct shared_harm now = shared_ack_measure(item->problems, item->cause, incident);
+	const struct shared_harm *then = &ack->harm;
+	/* One fault can leave many lesser ones behind, but a further node is always news. */
+	const bool are_causes_alike =
+		shared_ack_has_code(ack, item->cause->id) || item->cause->about.kind == ENTITY_NODE;
+	return now.severity > then->severity || now.services > then->services ||
+	       (are_causes_alike && now.causes > MAX(then->causes, 1)) ||
+	       problem_fails_much_more(now.percent, then->percent);
 }
 
 static bool shared_ack_names(const struct shared_entry *ack, enum problem_code id,
 			     const char *subject)
 {
-	const char *code = problem_code_name(id);
-	const size_t len = strlen(code);
-	return strncmp(ack->what, code, len) == 0 && ack->what[len] == ':' &&
-	       strcmp(ack->what + len + 1, subject) == 0;
+	return shared_ack_has_code(ack, id) && strcmp(strchr(ack->what, ':') + 1, subject) == 0;
 }
 
 /* An incident keeps its acknowledgment while its cause turns into another, as when a lost node has
@@ -85,25 +95,67 @@ static enum shared_cover shared_ack_judge_start(const struct shared_entry *ack,
 		       : SHARED_MAY_COVER;
 }
 
+static enum shared_cover shared_ack_judge(const struct shared_entry *ack, const struct item *item)
+{
+	const bool is_known =
+		item->incident != NULL && same_text(ack->incident, item->incident->id);
+	if (ack->kind != SHARED_ACK || ack->cover == SHARED_OUTGROWN ||
+	    !(is_known || shared_ack_is_about(ack, item)))
+		return SHARED_COVERS_NOT;
+	const struct live_incident *incident =
+		item->incident != NULL ? item->incident
+				       : live_incident_of(item->problems, item->cause);
+	const enum shared_cover cover = is_known && ack->cover == SHARED_COVERS
+						? SHARED_COVERS
+						: shared_ack_judge_start(ack, item, incident);
+	return cover != SHARED_COVERS_NOT && shared_ack_is_worse(ack, item, incident)
+		       ? SHARED_OUTGROWN
+		       : cover;
+}
+
 enum shared_cover shared_ack_find(const struct item *item, int64_t now_ms,
 				  const struct shared_entry **ack)
 {
 	const struct shared_state *state = item->problems->shared;
 	for (size_t i = 0; state != NULL && i < state->count; i++) {
-		const struct shared_entry *e = &state->entries[i];
-		if (e->kind != SHARED_ACK || e->until_ms <= now_ms ||
-		    e->from_ms > now_ms + SKEW_MS || !shared_ack_is_about(e, item))
-			continue;
-		const struct live_incident *incident =
-			item->incident != NULL ? item->incident
-					       : live_incident_of(item->problems, item->cause);
-		if (shared_ack_is_worse(shared_ack_measure(item->problems, item->cause, incident),
-					e->harm))
-			continue;
-		*ack = e;
-		return shared_ack_judge_start(e, item, incident);
+		*ack = &state->entries[i];
+		const enum shared_cover cover = shared_ack_judge(*ack, item);
+		if (cover != SHARED_COVERS_NOT && cover != SHARED_OUTGROWN &&
+		    (*ack)->until_ms > now_ms && (*ack)->from_ms <= now_ms + SKEW_MS)
+			return cover;
 	}
 	return SHARED_COVERS_NOT;
+}
+
+static void shared_ack_recall(struct shared_entry *ack, const struct shared_state *before,
+			      struct arena *arena)
+{
+	for (size_t i = 0; before != NULL && i < before->count; i++) {
+		const struct shared_entry *old = &before->entries[i];
+		if (old->from_ms == ack->from_ms && strcmp(old->what, ack->what) == 0) {
+			ack->cover = old->cover;
+			ack->incident = arena_strdup(arena, old->incident);
+		}
+	}
+}
+
+void shared_ack_follow(struct problems *problems, const struct problems *before)
+{
+	const struct shared_state *state = problems->shared;
+	const struct live_incidents *all = live_incident_list(problems);
+	for (size_t i = 0; state != NULL && i < state->count; i++) {
+		struct shared_entry *ack = &state->entries[i];
+		shared_ack_recall(ack, before == NULL ? NULL : before->shared, problems->arena);
+		for (size_t k = 0; k < all->open_count; k++) {
+			const struct item item = item_of_incident(problems, &all->items[k]);
+			const enum shared_cover cover = shared_ack_judge(ack, &item);
+			if (cover == SHARED_COVERS_NOT)
+				continue;
+			ack->cover = cover;
+			ack->incident = all->items[k].id;
+			break;
+		}
+	}
 }
 
 struct shared_change shared_ack_make(const struct world_cluster *wc, const char *code,
@@ -114,13 +166,14 @@ struct shared_change shared_ack_make(const struct world_cluster *wc, const char 
 	struct shared_entry *added = arena_array(arena, problems->count, sizeof(*added));
 	struct shared_change change = { .added = added,
 					.code = arena_strdup(arena, code),
-					.subject = arena_strdup(arena, subject) };
+					.subject = arena_strdup(arena, subject),
+					.user = arena_strdup(arena, like.user) };
 	/* Every node logs it. */
 	char masked[512];
 	const char *reason = text_or(like.reason, "");
 	like.reason = arena_strdup(
 		arena, secret_mask_line(reason, strlen(reason), masked, sizeof(masked)));
-	like.user = arena_strdup(arena, like.user);
+	like.user = change.user;
 	for (size_t i = 0; i < problems->count; i++) {
 		const struct problem *p = &problems->items[i];
 		if (strcmp(p->code, code) != 0 || !problem_has_subject(p, subject))

@@ -10,15 +10,13 @@
 #include "model/shared_state.h"
 #include "model/world.h"
 
-enum shared_cover {
-	SHARED_COVERS_NOT,
-	SHARED_MAY_COVER, /* holter cannot tell whether the incident began before it */
-	SHARED_COVERS,
-};
-
 /* Sets `ack` unless the result is SHARED_COVERS_NOT. */
 enum shared_cover shared_ack_find(const struct item *item, int64_t now_ms,
 				  const struct shared_entry **ack);
+
+/* Lets the acknowledgments of new problems remember their incidents, from `before`, which may be
+ * NULL. Each then lasts through any cause that follows, and ends for good once the incident is worse. */
+void shared_ack_follow(struct problems *problems, const struct problems *before);
 
 /* The change that shares an acknowledgment of each matching problem, or removes it if `like` has
  * expired. `like` has its times, user and reason. `subject` may be NULL. Texts are copied. */
