@@ -169,7 +169,8 @@ static void a_server_is_down_from_one_haproxy_only(void **state)
 	judged_done(&judged);
 }
 
-static void a_haproxy_that_has_lost_all_servers_is_blamed_sooner(void **state)
+/* lb1 lost both servers a second ago. lb2 had them when it was read, `earlier_ms` before lb1. */
+static struct judged judge_total_loss(int64_t earlier_ms)
 {
 	static const char *const servers[] = { "a", "b" };
 	struct builder *b = builder_new();
@@ -184,9 +185,20 @@ static void a_haproxy_that_has_lost_all_servers_is_blamed_sooner(void **state)
 		}
 		builder_row(b, HAP_BACKEND, "web", "BACKEND", i == 0 ? "DOWN" : "UP");
 	}
-	struct judged judged = judged_build(b);
+	struct snapshot *snapshot = builder_snapshot(b);
+	snapshot->sources[snapshot->source_count - 1].status.confirmed_ms -= earlier_ms;
+	return judge_snapshot(snapshot);
+}
+
+static void a_haproxy_that_has_lost_all_servers_is_blamed_sooner(void **state)
+{
+	struct judged judged = judge_total_loss(0);
 	assert_ptr_equal(judged_find(&judged, "server-unreachable", "haproxy:lb1"),
 			 judged.problems->items);
+	judged_done(&judged);
+	/* That second may have begun a moment ago. */
+	judged = judge_total_loss(900);
+	assert_no_problem(&judged, "server-unreachable");
 	judged_done(&judged);
 }
 

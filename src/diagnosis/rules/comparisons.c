@@ -325,7 +325,8 @@ static bool comparisons_is_read_since(const struct rule_context *ctx,
 	const struct snapshot *snapshot = ctx->cluster->snapshot;
 	const struct snapshot_source *own =
 		FIND_BY(snapshot->sources, snapshot->source_count, instance, down->instance);
-	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]);
+	/* HAProxy counts the turns of its clock's seconds, and the first can come at once. */
+	const int64_t ago_ms = clock_span_ms(down->row->numbers[HAP_LASTCHG]) - CLOCK_SECOND_MS;
 	for (size_t i = 0; own != NULL && i < snapshot->source_count; i++) {
 		const struct snapshot_source *other = &snapshot->sources[i];
 		if (other->section_kind == SECTION_HAPROXY && visibility_is_current(other) &&
