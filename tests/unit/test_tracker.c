@@ -534,6 +534,50 @@ static void a_second_outage_keeps_the_seconds_before_its_cause_was_found(void **
 	assert_int_equal(only()->costs[0].failing_ms, 8000);
 }
 
+static void a_cause_that_goes_within_seconds_of_a_lasting_outage_was_mistaken(void **state)
+{
+	const struct problem unreachable =
+		make(PROBLEM_SERVER_UNREACHABLE,
+		     (struct entity){ ENTITY_HAPROXY, "haproxy:ctl1", "ctl1", NULL });
+	const struct problem down = backend_down("other");
+	for (int seconds = 1; seconds <= 10; seconds += 9) {
+		CALM(120);
+		const size_t earlier = problems->incidents->count;
+		services_hit = 1;
+		SEE(seconds, unreachable, down);
+		SEE(20, down);
+		services_hit = 0;
+		CALM(20);
+		assert_int_equal(problems->incidents->count - earlier, 2);
+		size_t unmerged = 0;
+		int64_t failing_ms = 0;
+		for (size_t i = 0; i < 2; i++) {
+			const struct live_incident *it = &problems->incidents->items[i];
+			unmerged += it->merged_into == NULL;
+			failing_ms += it->merged_into == NULL ? it->costs[0].failing_ms : 0;
+		}
+		const struct live_incident last =
+			live_incident_in_hindsight(live_incident_last_ended(problems));
+		assert_int_equal(unmerged, seconds == 1 ? 1 : 2);
+		assert_int_equal(last.cause.id, PROBLEM_BACKEND_DOWN);
+		assert_int_equal(failing_ms, (seconds + 20) * 1000);
+	}
+}
+
+static void an_outage_is_not_dated_from_a_critical_fault_that_left_a_record(void **state)
+{
+	const struct problem record =
+		on_resource(PROBLEM_FAILED_ACTION_OLD, "db", SEVERITY_WARNING);
+	SEE(10, on_resource(PROBLEM_FAILED_ACTION, "db", SEVERITY_CRITICAL));
+	const char *id = only_id();
+	SEE(120, record);
+	assert_string_equal(only()->id, id);
+	services_hit = 1;
+	SEE(1, on_resource(PROBLEM_RESOURCE_FAILED, "db", SEVERITY_CRITICAL), effect(record));
+	assert_int_equal(only()->began_ms, now_ms);
+	assert_string_equal(live_incident_last_ended(problems)->id, id);
+}
+
 static void blame_last_service(struct path *path, uint32_t service)
 {
 	path_hop(path, service)->via = *(uint32_t *)vec_last(&path->services, sizeof(uint32_t));
@@ -1374,6 +1418,8 @@ int main(void)
 		TEST(a_start_that_times_out_continues_the_wait_for_it),
 		TEST(margins_that_are_lost_together_are_one_fault),
 		TEST(a_vip_takes_its_outage_along),
+		TEST(a_cause_that_goes_within_seconds_of_a_lasting_outage_was_mistaken),
+		TEST(an_outage_is_not_dated_from_a_critical_fault_that_left_a_record),
 		TEST(a_cleanup_ends_nothing_before_the_start_has),
 		TEST(a_risk_that_remains_does_not_keep_a_node_loss_open),
 		TEST(a_clean_stop_is_the_cause_of_the_moves_before_it),

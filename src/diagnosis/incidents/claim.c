@@ -157,7 +157,8 @@ static bool claim_spreads_to(const struct path *path, const struct live_incident
 				claim_reaches(path, incident, &other->at));
 		/* Pacemaker may restart all HAProxys, and they may be all that holter reads. */
 		if (other->depth == DEPTH_VIEW)
-			return path->cluster->under_way > 0 || other->at.kind == ENTITY_CLUSTER ||
+			return path->cluster->under_way > 0 ||
+			       (other->at.kind == ENTITY_CLUSTER && !claim_is_record(incident)) ||
 			       claim_has_touched(incident, &other->at);
 		if (other->depth == DEPTH_FRONT)
 			return !is_elsewhere || other->is_passing;

@@ -167,9 +167,7 @@ static void costs_charge(const struct incident_update *update, struct incident_d
 		   update->scratch);
 }
 
-/* The incident that explains a service's state now, or NULL. */
-static struct incident_draft *costs_find_owner(const struct incident_update *update,
-					       const char *service)
+struct incident_draft *costs_find_owner(const struct incident_update *update, const char *service)
 {
 	const size_t root = map_get(&update->problems->path->service_causes, service);
 	return root == MAP_NONE ? NULL : update->owners[root];

@@ -387,6 +387,18 @@ static bool ownership_was_symptom(const struct incident_update *update,
 	       !location->is_standing;
 }
 
+/* Sources are read one by one, so the first explanation of an outage can rest on half of the facts.
+ * It goes within seconds, while its service is still down for another reason. */
+static bool ownership_was_mistaken(const struct incident_update *update,
+				   const struct incident_draft *whole,
+				   const struct incident_draft *part)
+{
+	return part->first == NULL && part->it.phase == LIVE_FAILING && part->it.down.count > 0 &&
+	       incident_is_within(update, part->it.seen_ms, INCIDENT_CONFIRM_MS) &&
+	       ownership_began_together(whole, part) &&
+	       costs_find_owner(update, part->it.down.items[0]) == whole;
+}
+
 static bool ownership_is_part(const struct incident_update *update,
 			      const struct incident_draft *whole, const struct incident_draft *part)
 {
@@ -465,6 +477,14 @@ static void ownership_merge(struct incident_update *update, struct incident_draf
 	part->it.ended_ms = update->now_ms;
 }
 
+/* Unlike a symptom, a mistaken cause must not name the incident. */
+static void ownership_correct(struct incident_update *update, struct incident_draft *whole,
+			      struct incident_draft *part)
+{
+	ownership_merge(update, whole, part);
+	whole->it.has_main_cause = false;
+}
+
 void ownership_assign(struct incident_update *update)
 {
 	size_t root_count;
@@ -486,6 +506,9 @@ void ownership_assign(struct incident_update *update)
 		for (size_t k = 0; k < MIN(update->count, CLAIMANTS_MAX); k++) {
 			if (ownership_is_part(update, &update->drafts[i], &update->drafts[k]))
 				ownership_merge(update, &update->drafts[i], &update->drafts[k]);
+			else if (ownership_was_mistaken(update, &update->drafts[i],
+							&update->drafts[k]))
+				ownership_correct(update, &update->drafts[i], &update->drafts[k]);
 		}
 	}
 }

@@ -17,6 +17,12 @@ static bool recurrence_is_outage(const struct live_incident *it, size_t hit)
 	return hit > 0 || it->cost_count == 0;
 }
 
+/* Whether a critical fault that cost no outage has just left only a risk or a record behind. */
+static bool recurrence_is_left_standing(const struct live_incident *it)
+{
+	return it->phase == LIVE_STANDING && it->served_ms < 0 && it->severity < it->peak;
+}
+
 void recurrence_follow(const struct incident_update *update, struct live_incident *it)
 {
 	const bool was_failing = it->outage_count > 0 && it->served_ms < 0;
@@ -25,7 +31,7 @@ void recurrence_follow(const struct incident_update *update, struct live_inciden
 		it->outage_count++;
 		it->outage_ms = update->now_ms;
 		it->served_ms = -1;
-	} else if (it->phase != LIVE_FAILING && was_failing) {
+	} else if (was_failing ? it->phase != LIVE_FAILING : recurrence_is_left_standing(it)) {
 		it->served_ms = update->now_ms;
 	}
 }

@@ -143,6 +143,9 @@ void live_outages_list_unclaimed(const struct incident_update *update);
 void costs_count(struct incident_update *update);
 void costs_merge(struct live_incident *into, const struct live_incident *from, struct arena *arena);
 
+/* costs.c: the incident that explains a service's state now, or NULL. */
+struct incident_draft *costs_find_owner(const struct incident_update *update, const char *service);
+
 /* costs.c: whether each service that an incident has hit is served, whatever else may affect it. */
 bool costs_are_served(const struct incident_update *update, const struct incident_draft *draft);
 
