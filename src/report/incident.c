@@ -193,13 +193,12 @@ static void incident_put_missed(struct report_doc *doc, const struct incident_re
 		    incident_text_is_repeat(incident, outage))
 			continue;
 		bool over = outage->to_ms != CLOCK_UNKNOWN;
-		int64_t ms = outage->lost_ms;
-		report_doc_line(doc, outage->from_ms, "%s%s %sdown for %s%s%s%s%s%s",
+		char length[INCIDENT_LENGTH_SIZE];
+		report_doc_line(doc, outage->from_ms, "%s%s %sdown for %s%s%s%s%s",
 				outage->is_recorded ? "service " : "",
 				incident_text_outage_name(outage, name, sizeof(name)),
 				incident_describe_partial(doc, outage),
-				incident_text_exactness(outage->within_ms, outage->at_most),
-				CLOCK_DURATION(ms < 1000 ? 1000 : ms / 1000 * 1000),
+				incident_text_downtime(outage, length),
 				outage->times > 1
 					? report_doc_text(doc, " (%zu times)", outage->times)
 					: "",

@@ -51,7 +51,7 @@ class Incident(Told):
         self.assertEqual((incident["over"], incident["planned"]), (True, False))
         self.assertIn("not scheduled for 15230.4 ms", incident["why"][0]["line"])
         self.assertEqual((incident["why"][0]["source"], incident["why"][0]["number"]), ("venus/journal.txt", 2))
-        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30s: venus was lost and fenced; shop down for about 5s \(it was paused for 15s\)\n")
+        self.assertRegex(self.ask(), r"2026-03-02 10:01:00  30s: venus was lost and fenced; shop down for at most 25s \(it was paused for 15s\)\n")
 
     def test_the_first_change_since_a_time(self):
         """It shows in comparison with the last input before that."""
@@ -79,10 +79,10 @@ class Incident(Told):
     def test_a_page(self):
         """A few sentences, and behind them what somebody wants to know who was not there."""
         page = self.tell("10:01", **self.PAUSED)
-        self.assertIn("venus was lost (it was paused for 15s). Impact: shop down for about 5s. "
+        self.assertIn("venus was lost (it was paused for 15s). Impact: shop down for at most 25s. "
                       "Resolved after 30s. Effects: fenced after 4s; ", page)
         parts = dict(part.split("\n", 1) for part in page.split("\n\n")[2:])
-        self.assertRegex(parts["Impact"], r"10:01:00  shop down for about 5s, until 10:01:05")
+        self.assertRegex(parts["Impact"], r"10:01:00  shop down for at most 25s, until 10:01:05")
         self.assertRegex(parts["What happened"], r"10:01:00  venus was lost")
         self.assertRegex(parts["Cluster actions"], r"10:01:04  venus was fenced")
         self.assertIn("venus/journal.txt:2\n", parts["Evidence"])
@@ -207,7 +207,7 @@ class Incident(Told):
         self.record(sorted(records, key=lambda record: record[1]))
         down = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(BEGIN + 3400))
         page = self.ask(down)
-        self.assertIn("Impact: web down for about 40s; 412 requests failed.", page)
+        self.assertIn("Impact: web down for 35s to 45s; 412 requests failed.", page)
         self.assertIn("web: 412 requests failed, about 3500 fewer sessions than usual, according to HAProxy", page)
         failed, = json.loads(self.ask(down, "--format=json"))["incidents"][0]["failed"]
         self.assertEqual(failed, {"name": "web", "what": "requests", "count": 412, "fewer_sessions": 3500})
@@ -549,6 +549,25 @@ class Incident(Told):
                          venus=log("venus", (20, begun), (80, "Result of stop operation for shop on venus: Timed Out after 1m")))
         self.assertRegex(page, r"2026-03-02 10:00:20 .*shop down for 1m 10s \(Timed Out after 1m\)\n")
 
+    SILENT = "corosync: [TOTEM ] Failed to receive the leave message. failed: 2"
+
+    def test_a_failed_stop_counts_in_full_if_its_node_seems_lost_before_it_ends(self):
+        mars = log("mars", (81, "corosync: [TOTEM ] Token has not been received in 1500 ms"), (82, self.SILENT),
+                   (82, "Node venus state is now lost"), (83, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
+                   (84, "Result of start operation for shop on mars: ok"))
+        venus = log("venus", (20, "Requesting local execution of stop operation for shop on venus"),
+                    (80, "Result of stop operation for shop on venus: Timed Out after 1m"))
+        self.assertIn("shop down for 1m 4s", self.tell(mars=mars, venus=venus))
+
+    def test_an_outage_that_logs_cannot_date_has_only_bounds(self):
+        """Without corosync's log, a node may have been silent for 20s. It may also have served until it was fenced."""
+        silent = (59, "corosync: [TOTEM ] Token has not been received in 1000 ms"), (60, self.SILENT)
+        venus = log("venus", (30, "Result of start operation for shop on venus: ok"))
+        for signs, fenced, length in (((), 61, "at most 31s"), (silent, 80, "9s to 33s"), (silent, 60.1, "about 12s")):
+            mars = log("mars", *signs, (60, "Node venus state is now lost"), (fenced, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"),
+                       (fenced + 10, "Result of start operation for shop on mars: ok"))
+            self.assertIn(f"shop down for {length}\n", self.tell(mars=mars, venus=venus))
+
     def test_an_incident_that_began_before_the_log(self):
         """The node had been lost, or the resource had ended, before the first line."""
         start = (9, "Result of start operation for shop on mars: ok")
@@ -772,7 +791,7 @@ class Incident(Told):
             self.put("mars/pengine/pe-input-1.bz2", cib(1, nodes=[("mars", "true", ""), ("venus", "true", "")]).replace("<constraints/>", "").replace(
                 "<resources/>", f"<resources>{primitives}</resources><constraints>{constraints}</constraints>"))
             self.assertRegex(self.tell(mars=mars, venus=venus),
-                             rf"; {whose}services on 3 VIPs down for (about )?10s and shop down for (about )?5s\n")
+                             rf"; {whose}services on 3 VIPs down for at most 30s and shop down for at most 25s\n")
 
     def test_a_restarted_pacemaker_counts_its_calls_anew(self):
         """The same number within two minutes is another start, and the outage lasts until that one is done."""
@@ -833,7 +852,7 @@ class Incident(Told):
         again = [line for at in range(10, 200, 20) for line in ((at, "Result of monitor operation for mail on mars: not running"),
                                                                 (at + 1, "Result of start operation for mail on mars: ok"))]
         self.assertEqual(len(self.found(mars=log("mars", *again))), 1)
-        self.assertRegex(self.ask("10:00:10"), r"  10:00:0\d  mail down for \d+s \(10 times\), until 10:03:11\n")
+        self.assertRegex(self.ask("10:00:10"), r"  10:00:0\d  mail down for 9s to 31s \(10 times\), until 10:03:11\n")
 
     def test_ten_times_as_many_events(self):
         """All of one incident: its page stays a page."""

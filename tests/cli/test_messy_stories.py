@@ -108,6 +108,16 @@ class MessyStories(Case):
                 rows = re.findall(r"\ds Events: (.*)", self.check("--messy", seed))
                 self.assertEqual([(" fenced" in row, "[1 fencing]" in row) for row in rows if "fenc" in row], [(True, True)] * 2)
 
+    def test_lost_access_neither_explains_nor_dates_a_later_outage(self):
+        shown = self.check("--messy", "160191459")
+        self.assertRegex(shown, r"196s card: node2 was fenced")
+        self.assertRegex(shown, r"NOTIFY +end critical cluster-unreachable:: holter could not reach the cluster")
+
+    def test_a_vip_that_one_poll_sees_starting_was_down(self):
+        for seed, service in (("160191599", "web"), ("91000411", "api")):
+            with self.subTest(seed):
+                self.assertRegex(self.check("--messy", seed), rf"report's outages, no incident: \S+ was starting \[{service} 2000ms\]")
+
     def test_two_faults_stay_two_if_one_cleanup_ends_both(self):
         self.assertRegex(self.check("--messy", "700061"), r"\ds card: api-clone")
         for seed in ("86440785", "86440887", "86440888", "86441854"):

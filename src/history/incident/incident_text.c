@@ -26,6 +26,8 @@
 
 /* Below this, a time is exact for people. */
 #define ABOUT_MS 2000
+/* A length that can be off by more than this, and by 5%, would mislead. */
+#define BOUNDS_MS 3000
 
 /* Appends to `out`, and cuts the text if there is no room. */
 static void PRINTF_LIKE(3, 4) incident_text_add(char *out, size_t size, const char *fmt, ...)
@@ -125,6 +127,32 @@ const char *incident_text_exactness(int64_t within_ms, bool at_most)
 				       : "";
 }
 
+char *incident_text_length(int64_t ms, int64_t within_ms, bool at_most,
+			   struct availability_error error, char out[static INCIDENT_LENGTH_SIZE])
+{
+	const int64_t least_ms = at_most ? 0 : (ms - error.shorter_ms) / 1000 * 1000;
+	const int64_t most_ms = (ms + error.longer_ms + 999) / 1000 * 1000;
+	if (MAX(error.shorter_ms, error.longer_ms) <= MAX(BOUNDS_MS, ms / 20))
+		snprintf(out, INCIDENT_LENGTH_SIZE, "%s%s",
+			 incident_text_exactness(within_ms, at_most), CLOCK_DURATION(ms));
+	else if (least_ms <= 0)
+		snprintf(out, INCIDENT_LENGTH_SIZE, "at most %s", CLOCK_DURATION(most_ms));
+	else
+		snprintf(out, INCIDENT_LENGTH_SIZE, "%s to %s", CLOCK_DURATION(least_ms),
+			 CLOCK_DURATION(most_ms));
+	return out;
+}
+
+char *incident_text_downtime(const struct outage *outage, char out[static INCIDENT_LENGTH_SIZE])
+{
+	const int64_t ms = MAX(outage->lost_ms / 1000, 1) * 1000;
+	const struct availability_error error = {
+		outage->error.shorter_ms - (outage->lost_ms - ms),
+		outage->error.longer_ms + (outage->lost_ms - ms),
+	};
+	return incident_text_length(ms, outage->within_ms, outage->at_most, error, out);
+}
+
 /* An outage in a sentence. */
 struct mention {
 	const struct outage *outage;
@@ -222,6 +250,7 @@ static struct vec incident_text_find_mentions(const struct incident *incident)
 void incident_list_missed(const struct incident *incident, struct incident_missed *out)
 {
 	char name[256];
+	char length[INCIDENT_LENGTH_SIZE];
 	/* The resources behind services would give other figures for the same outage. */
 	const bool has_services = incident->outage_count > 0 && incident->outages->is_recorded;
 	struct vec mentions = has_services ? incident_text_find_services(incident)
@@ -229,11 +258,9 @@ void incident_list_missed(const struct incident *incident, struct incident_misse
 	const struct mention *items = mentions.items;
 	out->count = 0;
 	for (size_t i = 0; i < mentions.count && i < INCIDENT_NAMED_MAX; i++) {
-		const struct outage *outage = items[i].outage;
-		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s%s",
+		snprintf(out->items[out->count++], sizeof(out->items[0]), "%s down for %s",
 			 incident_text_mention_name(&items[i], name, sizeof(name)),
-			 incident_text_exactness(outage->within_ms, outage->at_most),
-			 EVENT_GROUP_SECONDS(outage->lost_ms));
+			 incident_text_downtime(items[i].outage, length));
 	}
 	size_t others = 0;
 	for (size_t i = out->count; i < mentions.count; i++)

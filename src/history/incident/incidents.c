@@ -322,8 +322,8 @@ static void incident_list_outages(struct finder *f)
 				.name = entity->name, .from_ms = o->from_ms,
 				.to_ms = o->open ? CLOCK_UNKNOWN : o->to_ms,
 				.lost_ms = o->to_ms - o->from_ms, .times = 1,
-				.within_ms = o->from_within_ms, .cause = o->cause,
-				.at_most = o->at_most, .event = o->event);
+				.within_ms = o->from_within_ms, .error = o->error,
+				.cause = o->cause, .at_most = o->at_most, .event = o->event);
 		}
 	}
 }
@@ -634,6 +634,8 @@ static void incident_merge_outages(struct vec *missed)
 		}
 		last->to_ms = items[i].to_ms;
 		last->lost_ms += items[i].lost_ms;
+		last->error.shorter_ms += items[i].error.shorter_ms;
+		last->error.longer_ms += items[i].error.longer_ms;
 		last->times += items[i].times;
 	}
 	missed->count = kept;

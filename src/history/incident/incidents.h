@@ -33,6 +33,7 @@ struct outage {
 	int64_t lost_ms; /* the sum of all of them */
 	size_t times;
 	int64_t within_ms; /* the first of them may have begun this much earlier; -1: unknown */
+	struct availability_error error; /* of `lost_ms` */
 	const char *cause; /* of the first of them */
 	bool at_most; /* the resource may have run on a node without logs */
 	bool is_recorded; /* a service's, as in the availability report */
@@ -198,6 +199,16 @@ char *incident_line(const struct incidents *incidents, const struct incident *in
 
 /* How sure the length of an outage is: "at most ", "about ", or "" if it is exact to two seconds. */
 const char *incident_text_exactness(int64_t within_ms, bool at_most);
+
+#define INCIDENT_LENGTH_SIZE 80
+
+/* The length of an outage: "5s", "about 5s" or "at least 5s". If its error can exceed 3s and 5%,
+ * only its bounds: "3s to 23s" or "at most 10s". */
+char *incident_text_length(int64_t ms, int64_t within_ms, bool at_most,
+			   struct availability_error error, char out[static INCIDENT_LENGTH_SIZE]);
+
+/* The same for all outages of an entity, in whole seconds. */
+char *incident_text_downtime(const struct outage *outage, char out[static INCIDENT_LENGTH_SIZE]);
 
 /* "web", "database primary" */
 char *incident_text_outage_name(const struct outage *outage, char *out, size_t size);

@@ -218,6 +218,9 @@ static void outages_begin(struct walk *w, enum availability_kind kind, const cha
 		outage->is_assumed = (why->flags & TIMELINE_EARLIER) != 0;
 		outage->spans_stop = event == w->stop;
 		outage->sign_ms = outages_sign_ms(w, event);
+		if (outage->from_within_ms >= 0)
+			outage->error = (struct availability_error){ outage->from_within_ms,
+								     why->within_ms };
 	}
 }
 
@@ -434,6 +437,26 @@ static int64_t outages_gone_ms(const struct timeline_event *event)
 	return takes_time ? event->began_ms : event->at_ms;
 }
 
+/* A node that is fenced for a failed stop can seem lost just before that stop has ended. The
+ * resource has been down since the stop began. */
+static void outages_backdate(struct walk *w, const char *name, size_t stop)
+{
+	const struct timeline_event *events = w->timeline->events;
+	const int64_t gone_ms = outages_gone_ms(&events[stop]);
+	struct availability_outage *outage =
+		availability_current_outage(w->availability, AVAILABILITY_RESOURCE, name);
+	if (outage == NULL || outage->from_ms <= gone_ms)
+		return;
+	const struct vec *all =
+		&availability_find(w->availability, AVAILABILITY_RESOURCE, name)->outages;
+	if (availability_find_during(all, gone_ms, outage->from_ms) != outage)
+		return;
+	outage->from_ms = gone_ms;
+	outage->from_within_ms = w->within_ms[stop];
+	outage->error = (struct availability_error){ 0 };
+	outage->sign_ms = 0;
+}
+
 static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 {
 	const struct timeline_event *event = &w->timeline->events[at];
@@ -460,6 +483,8 @@ static void outages_apply_resource(struct walk *w, size_t at, size_t entity)
 			outages_set_promoted(w, instance, false, at, gone_ms);
 		/* After a failed stop the resource is unusable; after a failed promotion or migration it still runs. */
 		bool is_stuck = (event->flags & TIMELINE_DID_NOT_STOP) != 0;
+		if (is_stuck)
+			outages_backdate(w, t->name, at);
 		if (outages_instance_at(w, instance)->state == STATE_RUNS &&
 		    (is_stuck || (event->flags & TIMELINE_ATTEMPT) == 0))
 			outages_set(w, instance, is_stuck ? STATE_OFF : STATE_FAILED, at, gone_ms);

@@ -173,7 +173,7 @@ static void service_outages_add(struct incidents *incidents, const struct map *h
 			.name = service->name, .from_ms = o->from_ms,
 			.to_ms = is_ongoing ? CLOCK_UNKNOWN : o->to_ms,
 			.lost_ms = o->to_ms - o->from_ms, .times = times,
-			.within_ms = MAX(o->from_within_ms, 0),
+			.within_ms = MAX(o->from_within_ms, 0), .error = o->error,
 			.cause = arena_strdup(incidents->arena, o->cause), .at_most = o->at_most,
 			.is_recorded = true, .backend = service->backend, .event = event,
 			.cost = cost == MAP_NONE

@@ -29,10 +29,17 @@ struct availability_unknown {
 	bool is_across; /* a resource was on the other side of a partition */
 };
 
+/* By how much an outage that only events date can differ from its figure. Zero for any other. */
+struct availability_error {
+	int64_t shorter_ms;
+	int64_t longer_ms;
+};
+
 struct availability_outage {
 	int64_t from_ms;
 	int64_t to_ms;
 	int64_t from_within_ms; /* it may have begun this much earlier; -1: unknown */
+	struct availability_error error;
 	bool planned; /* all of it */
 	bool open; /* it was not over when its state was last known */
 	bool until_removal; /* … which was when the entity was removed from the configuration */

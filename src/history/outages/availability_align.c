@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "history/outages/availability.h"
+#include "history/outages/estimates.h"
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
@@ -62,7 +63,7 @@ static struct behind availability_align_find(const struct availability *availabi
 static bool availability_align_is_only_missing(const struct availability_outage *outage)
 {
 	return outage->of_resource && outage->ends_with_resource && !outage->of_vip &&
-	       !outage->is_unlogged && !outage->spans_stop &&
+	       !outage->of_start && !outage->is_unlogged && !outage->spans_stop &&
 	       (outage->unexplained || outage->guessed);
 }
 
@@ -122,45 +123,22 @@ static void availability_align_outage(const struct availability *availability,
 	outage->from_within_ms = first->from_within_ms;
 }
 
-/* Planned work can have begun before a status showed it. Takes that time from the last outage, if
- * the next one must not be merged with it. Returns whether that is so. */
-static bool availability_align_keep_apart(struct vec *outages,
-					  const struct availability_outage *next)
-{
-	struct availability_outage *last = availability_last(outages);
-	if (!next->is_apart || last == NULL || last->planned == next->planned)
-		return false;
-	last->to_ms = MIN(last->to_ms, next->from_ms);
-	if (last->to_ms <= last->from_ms)
-		outages->count--;
-	return true;
-}
-
-/* Adds an outage to those that are in order, and merges those that it reaches back to. */
+/* Two outages stay apart if the end of the first was not seen, or if planned work meets a fault.
+ * The work can have begun before a status showed it, and then takes that time from the other. */
 static void availability_align_add(struct vec *outages, struct availability_outage outage)
 {
-	const bool is_apart = availability_align_keep_apart(outages, &outage);
-	while (outages->count > 0 && !is_apart) {
-		struct availability_outage last =
-			*(struct availability_outage *)vec_last(outages, sizeof(last));
-		if (last.to_ms < outage.from_ms || last.open)
-			break;
-		/* Its host saw when it began, which a monitor only estimates. */
-		if (!last.of_halt)
-			last.from_ms = MIN(last.from_ms, outage.from_ms);
-		last.to_ms = MAX(last.to_ms, outage.to_ms);
-		last.open = outage.open;
-		last.planned = last.planned && outage.planned;
-		last.is_unreached |= outage.is_unreached;
-		last.reached_ms += outage.reached_ms;
-		outage = last;
-		outages->count--;
+	struct availability_outage *last = availability_last(outages);
+	const bool is_apart = last != NULL && outage.is_apart && last->planned != outage.planned;
+	if (is_apart) {
+		last->to_ms = MIN(last->to_ms, outage.from_ms);
+		outages->count -= last->to_ms <= last->from_ms;
+		last = availability_last(outages);
 	}
-	/* After one whose end was not seen, the state was unknown. */
-	if (outages->count > 0) {
-		const struct availability_outage *last = vec_last(outages, sizeof(*last));
-		outage.from_ms = MAX(outage.from_ms, last->to_ms);
+	if (last == NULL || !(is_apart || last->open)) {
+		estimates_add(outages, outage);
+		return;
 	}
+	outage.from_ms = MAX(outage.from_ms, last->to_ms);
 	VEC_PUSH(outages, struct availability_outage, outage);
 }
 

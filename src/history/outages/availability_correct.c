@@ -10,7 +10,9 @@
 #include <sys/param.h>
 
 #include "base/attr.h"
+#include "base/clock.h"
 #include "history/outages/availability.h"
+#include "history/outages/estimates.h"
 
 /* Clocks of nodes differ by this much. */
 #define SLACK_MS 2000
@@ -27,29 +29,23 @@ static void availability_outages_add(struct vec *to, const struct availability_e
 		VEC_PUSH(to, struct availability_outage, *outage);
 }
 
-/* Lists the outages of an entity by events. Without a promoted instance, a resource is down, too:
- * overlapping outages are merged. */
+/* Lists the outages of an entity by events. Without a promoted instance, a resource is down, too. */
 static struct vec availability_list_by_events(const struct availability *events,
 					      const struct availability_entity *entity)
 {
+	struct vec both = { 0 };
 	struct vec logged = { 0 };
-	size_t kept = 0;
-	availability_outages_add(&logged, availability_find(events, entity->kind, entity->name));
+	availability_outages_add(&both, availability_find(events, entity->kind, entity->name));
 	if (entity->kind == AVAILABILITY_RESOURCE)
 		availability_outages_add(
-			&logged, availability_find(events, AVAILABILITY_PROMOTED, entity->name));
-	vec_sort(&logged, sizeof(struct availability_outage), availability_outage_order);
-	struct availability_outage *items = logged.items;
-	for (size_t i = 0; i < logged.count; i++) {
-		struct availability_outage *last = kept == 0 ? NULL : &items[kept - 1];
-		if (last == NULL || (!last->open && last->to_ms < items[i].from_ms)) {
-			items[kept++] = items[i];
-		} else if (!last->open && (items[i].open || items[i].to_ms > last->to_ms)) {
-			last->to_ms = items[i].to_ms;
-			last->open = items[i].open;
-		}
+			&both, availability_find(events, AVAILABILITY_PROMOTED, entity->name));
+	vec_sort(&both, sizeof(struct availability_outage), availability_outage_order);
+	VEC_FOREACH (struct availability_outage, outage, &both) {
+		if (outage->open)
+			outage->to_ms = CLOCK_END_MS;
+		estimates_add(&logged, *outage);
 	}
-	logged.count = kept;
+	vec_done(&both);
 	return logged;
 }
 

@@ -74,6 +74,10 @@ static struct entry availability_services_complete(struct availability *availabi
 	const char *cause = text_or(sample->cause, "");
 	const char *own = NULL;
 	const char *deeper = NULL;
+	/* Unless the operations tell more, a start belongs to the work that came just before it. */
+	if (entry.guessed && availability->trigger.planned &&
+	    availability->looked_ms - availability->trigger.at_ms <= SIGN_MS)
+		entry.state = AVAILABILITY_PLANNED;
 	if (availability_services_has(&entry, SAMPLE_IN_TRANSITION))
 		own = availability_services_adopt(availability, AVAILABILITY_SERVICE, sample->name,
 						  &entry);

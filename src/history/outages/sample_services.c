@@ -180,8 +180,10 @@ static void sample_services_blame_hop(const struct sampler *s, uint32_t index)
 
 /* A stop begins no outage, since the status does not show its reason yet: availability_align() dates the
  * outage back to it. A start does, because it can follow the stop at once. Behind HAProxy, the
- * health checks show that, unless HAProxy itself is in transition and does not respond. */
-static void sample_services_in_transition(const struct sampler *s, uint32_t broken, bool is_direct)
+ * health checks show that, unless HAProxy itself is in transition and does not respond.
+ * `is_unchecked`: no health check covers the resource, as with a VIP. */
+static void sample_services_in_transition(const struct sampler *s, uint32_t broken,
+					  bool is_unchecked)
 {
 	const struct hop *root = path_hop(s->path, path_root_cause(s->path, broken));
 	const uint32_t haproxy = path_find_on_chain(s->path, broken, HOP_HAPROXY);
@@ -192,7 +194,7 @@ static void sample_services_in_transition(const struct sampler *s, uint32_t brok
 		s->service->state = AVAILABILITY_UNKNOWN;
 		s->service->cause = "HAProxy was starting or stopping";
 	}
-	if (root->fault != FAULT_STARTING || !is_direct)
+	if (root->fault != FAULT_STARTING || !is_unchecked)
 		return;
 	s->service->state = AVAILABILITY_DOWN;
 	s->service->flags |= SAMPLE_OF_RESOURCE | SAMPLE_OF_START;
@@ -260,7 +262,7 @@ static void sample_services_down(struct sampler *s, uint32_t broken)
 		if (!sample_services_blame_servers(s, backend))
 			sample_services_blame_hop(s, root);
 	} else if (address == NULL && path_is_in_transition(path, broken)) {
-		sample_services_in_transition(s, broken, is_direct);
+		sample_services_in_transition(s, broken, is_direct || vip != PATH_NONE);
 	} else if (is_direct && resource != NULL) {
 		sample_services_blame_resource(s, resource, "", resource);
 	} else if (address != NULL) {

@@ -51,6 +51,7 @@ watched_outages_describe(const struct vec *estimates, const struct availability_
 	found.from_ms = time->from_ms;
 	found.to_ms = time->to_ms;
 	found.from_within_ms = -1;
+	found.error = (struct availability_error){ 0 };
 	return found;
 }
 
