@@ -119,7 +119,7 @@ char *incident_text_outage_name(const struct outage *outage, char *out, size_t s
 	return out;
 }
 
-const char *incident_text_exactness(int64_t within_ms, bool at_most)
+static const char *incident_text_exactness(int64_t within_ms, bool at_most)
 {
 	return at_most                 ? "at most "
 	       : within_ms == -1       ? "at least "

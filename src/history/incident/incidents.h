@@ -197,9 +197,6 @@ char *incident_group_line(const struct incidents *incidents, size_t root, char *
 char *incident_line(const struct incidents *incidents, const struct incident *incident, char *out,
 		    size_t size);
 
-/* How sure the length of an outage is: "at most ", "about ", or "" if it is exact to two seconds. */
-const char *incident_text_exactness(int64_t within_ms, bool at_most);
-
 #define INCIDENT_LENGTH_SIZE 80
 
 /* The length of an outage: "5s", "about 5s" or "at least 5s". If its error can exceed 3s and 5%,

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/arena.h"
 #include "base/by_time.h"
 #include "base/mem.h"
 #include "base/order.h"
@@ -99,12 +100,19 @@ static void uptime_add_outages(struct vec *list, const struct availability_entit
 		VEC_ADD(list, struct uptime_period, .entity = entity, .from_ms = outage->from_ms,
 			.to_ms = outage->to_ms,
 			.how = outage->planned ? UPTIME_PLANNED : UPTIME_UNPLANNED,
-			.open = availability_is_ongoing(entity, outage),
-			/* The begin of a node's outage, or of the first state, is often unknown. */
-			.exactness = incident_text_exactness(MAX(outage->from_within_ms, 0),
-							     outage->at_most),
+			.open = availability_is_ongoing(entity, outage), .outage = outage,
 			.cause = outage->cause);
 	}
+}
+
+const char *uptime_format_length(const struct uptime_period *period, struct arena *arena)
+{
+	static const struct availability_outage exact;
+	const struct availability_outage *outage = period->outage == NULL ? &exact : period->outage;
+	/* The start of a node's outage, or of the first state, is often unknown. */
+	return incident_text_length(period->to_ms - period->from_ms, MAX(outage->from_within_ms, 0),
+				    outage->at_most, outage->error,
+				    arena_alloc(arena, INCIDENT_LENGTH_SIZE));
 }
 
 /* `cause`: NULL takes that of each span. */

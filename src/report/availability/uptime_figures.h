@@ -17,6 +17,7 @@
 
 struct availability;
 struct availability_entity;
+struct availability_outage;
 struct arena;
 struct incident;
 struct incidents;
@@ -52,9 +53,12 @@ struct uptime_period {
 	int64_t to_ms;
 	enum { UPTIME_UNPLANNED = 0, UPTIME_PLANNED, UPTIME_UNKNOWN } how;
 	bool open;
-	const char *exactness;
+	const struct availability_outage *outage; /* NULL: its state is unknown */
 	const char *cause;
 };
+
+/* "about 5s", "3s to 23s" */
+const char *uptime_format_length(const struct uptime_period *period, struct arena *arena);
 
 enum {
 	PERIOD_OUTAGE = 1 << 0,

@@ -436,8 +436,8 @@ static void uptime_page_periods(const struct uptime_page *page, const char *titl
 		fputs("<tr>", page->out);
 		uptime_page_cell(page, NULL, CLOCK_LOCAL(period->from_ms, CLOCK_STAMP));
 		uptime_page_cell(page, "number",
-				 arena_printf(page->arena, "%s%s%s", text_or(period->exactness, ""),
-					      CLOCK_DURATION(period->to_ms - period->from_ms),
+				 arena_printf(page->arena, "%s%s",
+					      uptime_format_length(period, page->arena),
 					      period->open ? ", ongoing" : ""));
 		uptime_page_cell(page, NULL, period->entity == NULL ? "-" : period->entity->name);
 		uptime_page_cell(page, "prose",

@@ -254,8 +254,7 @@ static void uptime_put_interruptions(struct report_doc *doc,
 	struct vec list = uptime_list_periods(availability, PERIOD_OUTAGE);
 	report_doc_part(doc, "Downtime", NULL);
 	VEC_FOREACH (const struct uptime_period, period, &list) {
-		const char *took = report_doc_text(doc, "%s%s", period->exactness,
-						   CLOCK_DURATION(period->to_ms - period->from_ms));
+		const char *took = uptime_format_length(period, doc->arena);
 		report_doc_line(doc, period->from_ms, "%-12s %-9s  %s %s%s%s%s", took,
 				period->how == UPTIME_PLANNED ? "planned" : "unplanned",
 				availability_kind_word(period->entity->kind), period->entity->name,
