@@ -294,10 +294,12 @@ char *incident_lasted(const struct incident *incident, int64_t now_ms, char *out
 
 char *incident_text_clue(const struct timeline_clue *clue, char *out, size_t size)
 {
-	bool named = clue->node == NULL || clue->names_node;
-	snprintf(out, size, "%s%s%s%s%s", text_or(clue->user, ""), clue->user == NULL ? "" : " on ",
-		 named && clue->user == NULL ? "" : clue->node,
-		 named && clue->user == NULL ? "" : ": ", clue->text);
+	if (clue->user != NULL)
+		snprintf(out, size, "%s on %s: %s", clue->user, clue->node, clue->text);
+	else if (clue->node == NULL || clue->names_node)
+		snprintf(out, size, "%s", clue->text);
+	else
+		snprintf(out, size, "%s: %s", clue->node, clue->text);
 	return out;
 }
 

@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/order.h"
 #include "base/same.h"
 #include "history/incident/attach.h"
 #include "history/incident/incident_rank.h"
@@ -148,12 +149,10 @@ static void incident_make_episodes(struct finder *f)
 			end_ms = event->at_ms + event->failures.span_ms;
 		}
 		if (event->failures.is_exact && event->failures.lost_ms >= AVAILABILITY_FAILURES_MS)
-			episode->missed =
-				episode->missed || timeline_event_is_work(&t->events[root]);
-		episode->missed = episode->missed || timeline_event_stops_cluster(event);
+			episode->missed |= timeline_event_is_work(&t->events[root]);
+		episode->missed |= timeline_event_stops_cluster(event);
 		episode->root = root;
-		if (episode->from_ms == INT64_MAX)
-			episode->from_ms = event->at_ms;
+		episode->from_ms = MIN(episode->from_ms, event->at_ms);
 		if (episode->busy_ms == 0 || event->at_ms - episode->busy_ms <= PAUSE_MS)
 			episode->busy_ms = event->at_ms;
 		episode->to_ms = MAX(end_ms, episode->to_ms);
@@ -170,13 +169,14 @@ static void incident_make_episodes(struct finder *f)
 static size_t incident_find_trigger(const struct timeline *t, int64_t at_ms)
 {
 	size_t found = TIMELINE_NO_CAUSE;
+	int gravest = 0;
 	for (size_t i = timeline_first_since(t, at_ms - TOGETHER_MS);
 	     i < t->count && t->events[i].at_ms <= at_ms + CLOCKS_MS; i++) {
-		const struct timeline_event *event = &t->events[i];
-		if (incident_rank(event) > 0 &&
-		    (found == TIMELINE_NO_CAUSE ||
-		     incident_rank(event) > incident_rank(&t->events[found])))
+		const int rank = incident_rank(&t->events[i]);
+		if (rank > gravest) {
+			gravest = rank;
 			found = i;
+		}
 	}
 	return found;
 }
@@ -334,8 +334,8 @@ static void incident_add_outages(struct finder *f)
 		struct episode *episode = &f->episodes[f->incidents->groups.roots[outage->event]];
 		int64_t ms = outage->lost_ms;
 		episode->has_outage = true;
-		episode->missed = episode->missed || (ms >= PLANNED_MS && !f->timeline->partial) ||
-				  (ms >= NOTICED_MS && outage->kind == AVAILABILITY_SERVICE);
+		episode->missed |= (ms >= PLANNED_MS && !f->timeline->partial) ||
+				   (ms >= NOTICED_MS && outage->kind == AVAILABILITY_SERVICE);
 		/* An outage begins with a stop, whose event is at its end. */
 		episode->from_ms = MIN(episode->from_ms, outage->from_ms);
 		episode->to_ms = MAX(episode->to_ms, outage->from_ms + ms);
@@ -384,7 +384,7 @@ static int incident_by_beginning(const void *a, const void *b)
 	const struct episode *x = *(const struct episode *const *)a;
 	const struct episode *y = *(const struct episode *const *)b;
 	if (x->from_ms != y->from_ms)
-		return x->from_ms < y->from_ms ? -1 : 1;
+		return order_of(x->from_ms, y->from_ms);
 	return (x->root > y->root) - (x->root < y->root);
 }
 
@@ -597,7 +597,7 @@ static void incident_apply_recorded(struct incident *incident)
 static int incident_by_kind(const struct outage *x, const struct outage *y)
 {
 	if (x->incident != y->incident)
-		return x->incident < y->incident ? -1 : 1;
+		return order_of_unsigned(x->incident, y->incident);
 	return (int)x->kind - (int)y->kind;
 }
 

@@ -177,9 +177,7 @@ static void availability_align_add_missed(const struct availability *availabilit
 	}
 	VEC_FOREACH (const struct availability_outage, outage, &missed)
 		VEC_PUSH(&service->outages, struct availability_outage, *outage);
-	if (missed.count > 0)
-		vec_sort(&service->outages, sizeof(struct availability_outage),
-			 availability_outage_order);
+	vec_sort(&service->outages, sizeof(struct availability_outage), availability_outage_order);
 	vec_done(&missed);
 }
 

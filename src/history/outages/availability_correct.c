@@ -127,9 +127,9 @@ static int64_t availability_overlap_ms(const struct availability_outage *outage,
 {
 	int64_t sum = 0;
 	VEC_FOREACH (const struct availability_unknown, span, unknown) {
-		int64_t from_ms = MAX(span->from_ms, outage->from_ms);
-		int64_t to_ms = MIN(span->to_ms, outage->to_ms);
-		sum += to_ms > from_ms ? to_ms - from_ms : 0;
+		const int64_t ms =
+			MIN(span->to_ms, outage->to_ms) - MAX(span->from_ms, outage->from_ms);
+		sum += MAX(ms, 0);
 	}
 	return sum;
 }

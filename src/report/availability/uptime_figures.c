@@ -13,7 +13,6 @@
 #include <sys/param.h>
 
 #include "base/arena.h"
-#include "base/by_time.h"
 #include "base/mem.h"
 #include "base/order.h"
 #include "base/text.h"
@@ -67,13 +66,10 @@ uptime_find_backend(const struct availability *availability,
 static bool uptime_is_shared(const struct availability_entity *backend,
 			     const struct availability_outage *outage)
 {
-	const struct availability_outage *own = backend->outages.items;
 	int64_t shared_ms = 0;
-	for (size_t i = BY_TIME_FIND(own, backend->outages.count, struct availability_outage, to_ms,
-				     outage->from_ms);
-	     i < backend->outages.count && own[i].from_ms < outage->to_ms; i++)
-		shared_ms +=
-			MIN(own[i].to_ms, outage->to_ms) - MAX(own[i].from_ms, outage->from_ms);
+	AVAILABILITY_FOREACH_DURING (own, &backend->outages, outage->from_ms, outage->to_ms) {
+		shared_ms += MIN(own->to_ms, outage->to_ms) - MAX(own->from_ms, outage->from_ms);
+	}
 	return shared_ms > MAX(outage->to_ms - outage->from_ms - CHECK_LAG_MS, 0);
 }
 
