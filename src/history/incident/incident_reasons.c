@@ -3,8 +3,6 @@
 
 /* Searches an incident's events, the changes before it and the logs for its reasons. */
 
-#include "history/incident/incident_reasons.h"
-
 #include <string.h>
 
 #include "base/map.h"

@@ -18,7 +18,6 @@
 #include "base/same.h"
 #include "history/incident/attach.h"
 #include "history/incident/incident_rank.h"
-#include "history/incident/incident_reasons.h"
 #include "history/outages/incident_log.h"
 #include "history/timeline/timeline.h"
 #include "model/profile_names.h"

@@ -128,6 +128,10 @@ enum severity incident_event_severity(const struct timeline_event *event);
 void still_missing_find(const struct timeline *timeline, const struct removals *removals,
 			int64_t *back);
 
+/* In incident_reasons.c: sets `why` of an incident whose events are assigned. If a typed command is
+ * the only trouble, it also sets `planned`. */
+void incident_reasons_find(const struct incidents *incidents, struct incident *incident);
+
 /* In changed.c: the change behind the first operation that failed in an incident, or NULL. */
 const struct timeline_event *incident_changed_find(const struct incidents *incidents,
 						   const struct incident *incident);
