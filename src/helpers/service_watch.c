@@ -125,6 +125,7 @@ void service_watch_report(struct service_watch *w, struct arena *arena, struct n
 	disk_watch_refresh(&w->disks, &w->inventory.pids, &w->datastores);
 	daemon_watch_report(&w->inventory, &w->disks, arena, facts);
 	log_watch_report(&w->logs, w->scan, arena, facts);
+	certificate_watch_report(&w->certificates, arena, facts);
 	facts->keys.ports = w->key_ports.items;
 	facts->keys.port_count = w->key_ports.count;
 	facts->calls = w->calls.items.items;

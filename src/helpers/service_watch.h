@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "helpers/calls.h"
+#include "helpers/certificate_watch.h"
 #include "helpers/daemon_watch.h"
 #include "helpers/datastore_watch.h"
 #include "helpers/disk_watch.h"
@@ -27,6 +28,7 @@ struct service_watch {
 	int64_t datastores_searched_ms; /* inventory.searched_ms at that time */
 	struct disk_watch disks;
 	struct log_watch logs;
+	struct certificate_watch certificates;
 	struct vec key_ports; /* uint16_t: see network_keys.ports */
 	int64_t sampled_ms; /* monotonic, as all times below; 0: not yet */
 	int64_t sample_pause_ms;

@@ -5,6 +5,7 @@
 
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -116,6 +117,18 @@ class LoggedErrors(reader_case.Case):
         self.sh("rm /run/broken")
         wait_until(is_ok, lambda: read("snapshot.json"))
 
+    def test_the_outage_is_recorded_without_the_counts(self):
+        self.start_site()
+        self.open()
+        recorder = subprocess.Popen([*self.enter, *self.command("record", "--recordings=/mnt/kept")], env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.addCleanup(recorder.wait)
+        self.addCleanup(recorder.kill)
+        wait_until(lambda: self.sh("grep -rls --include=*.rec 'diagnosis ' /mnt || :"))
+        self.sh("touch /run/broken")
+        wait_until(lambda: ERROR in (shown := self.holter("incident", "--recordings=/mnt/kept", "--format=json")) and "logged-errors" in shown,
+                   lambda: self.holter("incident", "--recordings=/mnt/kept", "--format=json"), pause=2)
+        self.assertEqual(self.sh("grep -rls --include=*.rec followed-log /mnt || :"), "")
+
     def test_a_single_check_finds_it(self):
         self.start_site()
         self.open()
@@ -128,6 +141,16 @@ class LoggedErrors(reader_case.Case):
     def test_the_log_of_an_http_server_is_not_read(self):
         self.start_site(mode="http")
         self.assertNotIn("followed-log", self.watch("socket=/run/haproxy.sock")("\ndeclared smtp"))
+
+    def test_a_servers_certificate_is_found_in_its_configuration(self):
+        self.make_certificate()
+        self.sh("""cd /mnt; cp cert ca.pem; cp cert old.pem; mkdir upper work; mount -t overlay -o lowerdir=/etc,upperdir=upper,workdir=work none /etc
+                   mkdir -p /etc/smtpd/conf.d; printf 'ssl_ca_cert = /mnt/ca.pem\\n#ssl_cert = </mnt/old.pem\\nssl_cert = </mnt/cert\\n' >/etc/smtpd/conf.d/10-ssl.conf""")
+        self.start_site()
+        self.assertEqual(re.findall("^certificate (.*?) smtpd", self.watch()(), re.MULTILINE), ["/mnt/cert"])
+        self.assertRegex(self.holter("check"), "^[A-Z]+ OK")
+        self.sh("cd /mnt; openssl x509 -in old.pem -signkey key -days -1 -out cert 2>&1")
+        self.assertRegex(self.holter("check"), r"WARNING: certificate /mnt/cert has expired.* smtpd .*certificate-ended")
 
     def test_a_rotated_log_is_followed(self):
         self.start_site()
@@ -162,4 +185,4 @@ class LoggedErrors(reader_case.Case):
 
 
 if __name__ == "__main__":
-    overlap.main(5)
+    overlap.main(7)

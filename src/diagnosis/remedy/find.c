@@ -332,7 +332,7 @@ static bool find_is_symptom(const struct problem *p, const struct problem *root)
 {
 	if (p == root)
 		return false;
-	if (root->id == PROBLEM_PROCESS_SUSPENDED)
+	if (root->id == PROBLEM_PROCESS_SUSPENDED || root->id == PROBLEM_CERTIFICATE_ENDED)
 		return p->about.proxy != NULL;
 	if (root->id == PROBLEM_HAPROXY_DOWN)
 		return p->id == PROBLEM_SOURCE_FAILED;

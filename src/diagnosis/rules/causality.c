@@ -222,7 +222,7 @@ static const struct causation {
 	  RAISES },
 	{ { ANY_SYMPTOM, PROBLEM_BACKEND_DOWN, PROBLEM_SERVER_FAILS_REQUESTS },
 	  NEEDS,
-	  { ANY_DAEMON_FAULT },
+	  { ANY_DAEMON_FAULT, PROBLEM_CERTIFICATE_ENDED },
 	  RAISES },
 
 	/* Indirect causes, for what has no closer one. */

@@ -305,7 +305,10 @@
 	X(rule_process_history, PROBLEM_PEERS_APART, SEVERITY_WARNING, PROBLEM_RISK, "PEER DOWN", \
 	  "HAProxy has been unable to reach a stick table peer for a minute.") \
 	X(rule_certificate_expired, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
-	  "CERT EXPIRED", "A certificate that HAProxy uses has expired.", .is_hazard = true) \
+	  "CERT EXPIRED", \
+	  "A certificate that HAProxy uses has expired. That of a server or resource is a " \
+	  "warning from 7 days before, and the cause if a failing server complains of it.", \
+	  .is_hazard = true) \
 	X(rule_process_history, PROBLEM_PORT_SHARED, SEVERITY_WARNING, PROBLEM_LESS, \
 	  "PORT SHARED", \
 	  "Two HAProxy processes with separate configurations are listening on the same port.") \

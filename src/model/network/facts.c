@@ -288,6 +288,14 @@ static const struct schema_line log_lines[] = {
 };
 #undef SCHEMA_OWNER
 
+#define SCHEMA_OWNER struct network_certificate
+static const struct schema_line certificate_lines[] = {
+	{ SCHEMA_LIST("certificate-socket", sockets, socket_count, NAME(at.address),
+		      NUMBER(at.port), WORD(family, family_words)) },
+	{ .key = NULL },
+};
+#undef SCHEMA_OWNER
+
 #define SCHEMA_OWNER struct datastore_report
 static const struct schema_line datastore_lines[] = {
 	{ SCHEMA_LINE("upstream", TEXT(upstream)) },
@@ -422,6 +430,9 @@ static const struct schema_line host_lines[] = {
 	{ SCHEMA_FLAG("unwatched-files", reached[FACTS_LIMIT_FILES]) },
 	{ SCHEMA_FLAG("unsampled-calls", reached[FACTS_LIMIT_CALLS]) },
 	{ SCHEMA_NAMES("full-queue", full_queues) },
+	{ SCHEMA_LIST("certificate", certificates, certificate_count, NAME(file), NAME(daemon),
+		      TIME(from_ms), TIME(until_ms), BOOL(is_clustered)),
+	  .lines = certificate_lines },
 	{ SCHEMA_LIST("followed-log", logs, log_count, COUNT(count), COUNT(rate), TEXT(line)),
 	  .lines = log_lines },
 	{ SCHEMA_LIST("daemon", daemons, daemon_count, TEXT(program), WORD(state, listener_words)),

@@ -248,6 +248,18 @@ struct network_log {
 	const char *line; /* the clearest of them, masked; NULL: none is repeating */
 };
 
+/* A certificate that the configuration of a daemon other than HAProxy names as its own. The daemon
+ * may not use it, or may have loaded another version. */
+struct network_certificate {
+	const char *file;
+	const char *daemon;
+	int64_t from_ms;
+	int64_t until_ms;
+	bool is_clustered; /* as for the daemon, whose sockets follow */
+	const struct network_socket *sockets;
+	size_t socket_count;
+};
+
 /* The unit that listens on `from` had a connection to `to`. Of the addresses that are not HAProxy's, one is kept per port. */
 struct network_call {
 	struct network_endpoint from;
@@ -405,6 +417,8 @@ struct network_facts {
 	size_t daemon_count;
 	const struct network_log *logs;
 	size_t log_count;
+	const struct network_certificate *certificates;
+	size_t certificate_count;
 	bool has_all_sockets; /* nothing listens but `daemons`; false for an earlier release */
 	bool has_neutral_names; /* its reader follows base/hidden_args.h, unlike those up to ce83af368 */
 	bool has_plain_arguments; /* it would, but the site's sudo rule allows no split arguments */

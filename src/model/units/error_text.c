@@ -234,6 +234,14 @@ bool error_text_may_be_stale(const char *message)
 	return message != NULL && error_text_has(message, phrases, true);
 }
 
+bool error_text_is_of_expiry(const char *message)
+{
+	static const char phrases[] =
+		"certificate has expired|certificate expired|certificate is expired|"
+		"expired certificate|CERT_HAS_EXPIRED|CertificateExpiredException";
+	return message != NULL && error_text_has(message, phrases, true);
+}
+
 bool error_text_overrules(const char *message, const char *summary)
 {
 	const enum reason_kind kind = error_text_kind(message);

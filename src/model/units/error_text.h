@@ -46,6 +46,9 @@ bool error_text_outlasts_restart(const char *message);
  * still uses a deleted release or the certificate that it has started with. */
 bool error_text_may_be_stale(const char *message);
 
+/* Whether a message, which may be NULL, says that a certificate has expired. */
+bool error_text_is_of_expiry(const char *message);
+
 /* Whether a message, which may be NULL, has a meaning that an agent's summary of it lacks. */
 bool error_text_overrules(const char *message, const char *summary);
 
