@@ -173,6 +173,12 @@ const struct remedy_step *resource_facts_recovery_step(struct rule_context *ctx,
 		recovery_for(&ctx->resources.recoveries, resource_facts_base(ctx, resource), node);
 	if (due == NULL)
 		return NULL;
+	/* That job repairs the replication of a server that can start. These are the agents' words. */
+	const struct pcmk_failure *failure =
+		due->kind == RECOVERY_MYSQL ? resource_facts_failure(ctx, due->resource, due->node)
+					    : NULL;
+	if (failure != NULL && text_contains(failure->exit_reason, "server failed to start"))
+		return NULL;
 	/* After a split brain a person chooses the node to recover. */
 	return due->kind == RECOVERY_DRBD ? rules_do(ctx, DO_JOB_RECOVER, due->resource)
 					  : rules_do(ctx, DO_JOB_RECOVER, due->resource, due->node);
