@@ -367,6 +367,19 @@ static void check_append_sentence(struct bytes *line, const struct statement *st
 	bytes_printf(line, " (%s)", code);
 }
 
+/* A problem without a reason may still come with a new warning or error in a log. */
+static void check_append_quote(struct bytes *line, const struct problem *p)
+{
+	const struct quote *best = p->quotes.items;
+	if (p->statement.reason != NULL || p->quotes.count == 0 ||
+	    best->score < QUOTE_SCORE_NEW_WARNING)
+		return;
+	bytes_append_string(line, "; log on ");
+	check_append_text(line, text_or(best->host, "this host"));
+	bytes_append_string(line, ": ");
+	check_append_text(line, best->text);
+}
+
 static void check_append_unchecked(struct bytes *line, const char *unchecked)
 {
 	if (unchecked == NULL)
@@ -457,6 +470,7 @@ static void check_append_cluster(struct bytes *line, const struct world_cluster 
 	}
 	if (verdict->more > 0)
 		bytes_printf(line, "; %zu more", verdict->more);
+	check_append_quote(line, verdict->sentences[0].first);
 	check_append_unchecked(line, counted_blind_spots(wc->cluster, verdict->arena));
 }
 

@@ -212,6 +212,26 @@ static void everyday_errors_drop_out_even_if_they_are_known(UNUSED void **state)
 	assert_string_equal(rank(&lines), "the gear has slipped at tooth 80");
 }
 
+static void a_new_warning_outranks_bots_even_in_a_young_log(UNUSED void **state)
+{
+	static const char *const users[] = { "ann", "bob", "eve", "joe", "kim", "sue" };
+	for (int from_s = -600; from_s <= 0; from_s += 600) {
+		struct vec lines = { 0 };
+		for (int s = from_s; s <= 80; s += 4)
+			repeat(&lines, s, s, 1,
+			       arena_printf(arena,
+					    "imap-login: Aborted login (auth failed, 1 attempts): "
+					    "user=<%s>, session=<%c+%c/>",
+					    users[(s + 600) / 4 % 6], 'a' + (s + 600) % 23,
+					    'a' + (s + 600) % 19));
+		repeat(&lines, 81, 81, 1,
+		       "master: Warning: service(imap): process_limit (20) reached");
+		const char *ranked = rank(&lines);
+		assert_true(text_has_prefix(ranked, "master: Warning:"));
+		assert_int_equal(strstr(ranked, "auth failed") != NULL, from_s == 0);
+	}
+}
+
 static void a_clients_data_makes_no_new_kind(UNUSED void **state)
 {
 	struct vec lines = { 0 };
@@ -573,6 +593,7 @@ int main(void)
 		cmocka_unit_test(what_an_agents_program_printed_comes_before_its_summary),
 		cmocka_unit_test(a_time_without_a_year_is_near_the_failure),
 		cmocka_unit_test(everyday_errors_drop_out_even_if_they_are_known),
+		cmocka_unit_test(a_new_warning_outranks_bots_even_in_a_young_log),
 		cmocka_unit_test(a_clients_data_makes_no_new_kind),
 		cmocka_unit_test(the_last_error_before_an_exit_is_never_usual),
 		cmocka_unit_test(in_a_young_log_the_frequent_error_is_the_reason),
