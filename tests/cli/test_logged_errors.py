@@ -125,8 +125,17 @@ class LoggedErrors(reader_case.Case):
         self.addCleanup(recorder.kill)
         wait_until(lambda: self.sh("grep -rls --include=*.rec 'diagnosis ' /mnt || :"))
         self.sh("touch /run/broken")
-        wait_until(lambda: ERROR in (shown := self.holter("incident", "--recordings=/mnt/kept", "--format=json")) and "logged-errors" in shown,
-                   lambda: self.holter("incident", "--recordings=/mnt/kept", "--format=json"), pause=2)
+
+        def show(*args):
+            return self.holter("incident", "--recordings=/mnt/kept", *args)
+
+        def find_outage():
+            found = json.loads(show("--format=json"))["incidents"]
+            return found and found[0]["missed"] and found[0]
+
+        incident = wait_until(find_outage, show, pause=2)
+        self.assertEqual((incident["code"], incident["missed"][0]["name"]), ("logged-errors", "smtp"))
+        wait_until(lambda: "Access denied" in show(incident["from"]), lambda: show(incident["from"]), pause=2)
         self.assertEqual(self.sh("grep -rls --include=*.rec followed-log /mnt || :"), "")
 
     def test_a_single_check_finds_it(self):
