@@ -25,6 +25,7 @@
 #include "diagnosis/wording/sentence.h"
 #include "engine/read_once.h"
 #include "model/live_incident.h"
+#include "model/reason.h"
 #include "model/world.h"
 #include "report/json_elements.h"
 #include "report/json_unchecked.h"
@@ -367,12 +368,13 @@ static void check_append_sentence(struct bytes *line, const struct statement *st
 	bytes_printf(line, " (%s)", code);
 }
 
-/* A problem without a reason may still come with a new warning or error in a log. */
+/* A failed check or an agent's summary says less than a new warning or error in the log. */
 static void check_append_quote(struct bytes *line, const struct problem *p)
 {
 	const struct quote *best = p->quotes.items;
-	if (p->statement.reason != NULL || p->quotes.count == 0 ||
-	    best->score < QUOTE_SCORE_NEW_WARNING)
+	if (p->quotes.count == 0 || best->score < QUOTE_SCORE_NEW_WARNING ||
+	    (p->reason != NULL && p->reason->log_line != NULL) ||
+	    text_contains(line->data, best->text))
 		return;
 	bytes_append_string(line, "; log on ");
 	check_append_text(line, text_or(best->host, "this host"));

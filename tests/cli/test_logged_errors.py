@@ -120,7 +120,8 @@ class LoggedErrors(reader_case.Case):
     def test_the_outage_is_recorded_without_the_counts(self):
         self.start_site()
         self.open()
-        recorder = subprocess.Popen([*self.enter, *self.command("record", "--recordings=/mnt/kept")], env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        recorder = subprocess.Popen([*self.enter, *self.command("record", "--recordings=/mnt/kept")],
+                                    env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(recorder.wait)
         self.addCleanup(recorder.kill)
         wait_until(lambda: self.sh("grep -rls --include=*.rec 'diagnosis ' /mnt || :"))
@@ -147,6 +148,13 @@ class LoggedErrors(reader_case.Case):
         self.assertRegex(self.holter("check"), rf"(WARNING|CRITICAL): smtp.*{ERROR}.*logged-errors")
         self.assertRegex(self.holter("fix", "--preview"), "Step 1 of .*: check the account")
 
+    def test_a_check_without_a_reason_quotes_a_new_warning(self):
+        self.start_site(mode="tcp\n    option smtpchk\n    default-server check inter 1s")
+        wait_until(lambda: "(backend-down)" in self.holter("check"), pause=1)
+        self.assertNotIn("log on", self.holter("check"))
+        self.sh("date '+%b %d %T mx1 master[7]: Warning: process_limit (20) reached' >>/var/log/mail.log")
+        self.assertRegex(self.holter("check"), r"\(backend-down\); log on \S+: Warning: process_limit \(20\) reached")
+
     def test_the_log_of_an_http_server_is_not_read(self):
         self.start_site(mode="http")
         self.assertNotIn("followed-log", self.watch("socket=/run/haproxy.sock")("\ndeclared smtp"))
@@ -154,7 +162,8 @@ class LoggedErrors(reader_case.Case):
     def test_a_servers_certificate_is_found_in_its_configuration(self):
         self.make_certificate()
         self.sh("""cd /mnt; cp cert ca.pem; cp cert old.pem; mkdir upper work; mount -t overlay -o lowerdir=/etc,upperdir=upper,workdir=work none /etc
-                   mkdir -p /etc/smtpd/conf.d; printf 'ssl_ca_cert = /mnt/ca.pem\\n#ssl_cert = </mnt/old.pem\\nssl_cert = </mnt/cert\\n' >/etc/smtpd/conf.d/10-ssl.conf""")
+                   mkdir -p /etc/smtpd/conf.d
+                   printf 'ssl_ca_cert = /mnt/ca.pem\\n#ssl_cert = </mnt/old.pem\\nssl_cert = </mnt/cert\\n' >/etc/smtpd/conf.d/10-ssl.conf""")
         self.start_site()
         self.assertEqual(re.findall("^certificate (.*?) smtpd", self.watch()(), re.MULTILINE), ["/mnt/cert"])
         self.assertRegex(self.holter("check"), "^[A-Z]+ OK")
@@ -194,4 +203,4 @@ class LoggedErrors(reader_case.Case):
 
 
 if __name__ == "__main__":
-    overlap.main(7)
+    overlap.main(8)

@@ -10,7 +10,7 @@ import re
 import subprocess
 import time
 
-from cli_case import DEADLINE, main
+from cli_case import DEADLINE, main, run
 from recover_case import Recovery, node, pairs
 
 BEGIN = ("Start?", "y")
@@ -76,6 +76,14 @@ class Databases(Recovery):
                 self.then(CLEANUP, leads, node("n2", "start", master__db=50, readable=1))
                 shown, acts = self.recover(BEGIN, typed("the data of n2 is good"))
                 self.assertEqual(acts, ["n2: mysql -e SHOW SLAVE STATUS\\G", "n1: " + CLEANUP + "n2"], shown)
+
+    def test_a_mysql_that_cannot_start_gets_no_recovery_as_its_step(self):
+        for why, wants_job in ("Failed to start slave", True), ("MySQL server failed to start (pid=8) (rc=1), please check your installation", False):
+            self.cluster("heartbeat:mysql", node("n1", "promote", master__db=100), node("n2", ("start", why), "stop"))
+            shown = run("snapshot", "--format=json", f"{self.lab}/cib.xml").stdout
+            steps = json.dumps([problem["steps"] for problem in json.loads(shown)["clusters"][0]["problems"]])
+            self.assertEqual("job recover" in steps, wants_job, steps)
+            self.assertTrue(wants_job or "cleanup" in steps, steps)
 
     def test_a_copy_that_does_not_start_again_stops_the_job(self):
         leads = node("n1", "promote", master__db=1001)

@@ -38,9 +38,6 @@ static int64_t fenced_ago_ms = -1;
 /* How long ago the instance on node "b" was started; -1: unknown. */
 static int64_t started_ago_ms = -1;
 
-/* Why the start on node "b" has failed; NULL: it has not. */
-static const char *start_failure;
-
 /* How long ago the status was saved as a CIB; -1: it is live. */
 static int64_t saved_ago_ms = -1;
 
@@ -185,8 +182,6 @@ static struct cluster *play(const struct scene *scene)
 	if (started_ago_ms >= 0)
 		builder_operation(b, builder_history(b, "app", "b", 0, 0), "start", 1, 0)
 			->last_change.ms = BUILDER_NOW_MS - started_ago_ms;
-	if (start_failure != NULL)
-		builder_failure(b, "app", "start", "b", 9, 1)->exit_reason = start_failure;
 	struct snapshot *snapshot = builder_snapshot(b);
 	for (size_t i = 0; saved_ago_ms >= 0 && i < snapshot->source_count; i++)
 		snapshot->sources[i].kind = "cib";
@@ -1366,40 +1361,6 @@ static void databases_with_one_master_need_a_standby_that_follows(void **state)
 }
 
 /* The reader attribute shows the state of the replication only if a monitor writes it. */
-static void a_mysql_that_cannot_start_gets_no_guided_recovery(void **state)
-{
-	static const struct scene scene = {
-		.agent = "heartbeat:mysql", .seats = { "a promoted master-app=3601", "b limping" }
-	};
-	static const char *const reasons[] = {
-		"Failed to start slave",
-		"MySQL server failed to start (pid=8) (rc=1). Check /var/log/mysqld.log for "
-		"details",
-	};
-	for (size_t i = 0; i < ARRAY_SIZE(reasons); i++) {
-		texts = arena_new();
-		start_failure = reasons[i];
-		struct cluster *cluster = play(&scene);
-		start_failure = NULL;
-		struct problems *problems = problems_judge(cluster, NULL, BUILDER_NOW_MS, NULL);
-		bool has_job = false;
-		bool has_cleanup = false;
-		for (size_t k = 0; k < problems->count; k++) {
-			const struct remedy *steps =
-				&problem_with_steps(&problems->items[k])->steps;
-			for (size_t s = 0; s < steps->count; s++) {
-				has_job |= steps->items[s].action == DO_JOB_RECOVER;
-				has_cleanup |= steps->items[s].action == DO_CLEANUP;
-			}
-		}
-		assert_int_equal(has_job, i == 0);
-		assert_true(has_job || has_cleanup);
-		problems_free(problems);
-		cluster_free(cluster);
-		arena_free(texts);
-	}
-}
-
 static void a_standby_of_mysql_is_judged_if_a_monitor_checks_it(void **state)
 {
 	static const struct scene followed[] = {
@@ -1799,7 +1760,6 @@ int main(void)
 		cmocka_unit_test(a_score_does_not_make_drbds_constraint_a_leftover),
 		cmocka_unit_test(databases_of_equals_count_their_members),
 		cmocka_unit_test(databases_with_one_master_need_a_standby_that_follows),
-		cmocka_unit_test(a_mysql_that_cannot_start_gets_no_guided_recovery),
 		cmocka_unit_test(a_standby_of_mysql_is_judged_if_a_monitor_checks_it),
 		cmocka_unit_test(mariadb_needs_all_but_one_to_elect_a_primary),
 		cmocka_unit_test(a_standby_that_has_just_started_begins_to_follow),

@@ -106,6 +106,7 @@ static struct mail mail_begin(int64_t left_ms, int port)
 				     "\t0\ncertificate-socket\t*\t%d\tany\n",
 				     BUILDER_NOW_MS + left_ms - 365 * CLOCK_DAY_MS,
 				     BUILDER_NOW_MS + left_ms, port);
+	m.history->is_continuous = true;
 	mail_poll(&m, 10);
 	return m;
 }
