@@ -370,7 +370,7 @@ class Roots(Verdicts):
     def test_nobody_leads_where_the_agent_lets_nobody(self):
         clone = ('<clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>'
                  '<primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>')
-        nobody = ": its agent has not set a promotion score on any node"
+        nobody = ": its agent has not set a usable promotion score on any node"
         self.assertEqual(self.tell(state(1, CUT + ran("db", 1)) + state(2, ran("db", 2)), clone),
                          f"CLUSTER CRITICAL: dbs has no promoted instance{nobody} (resource-not-promoted)")
         for name, score, why in (("master-db", "-INFINITY", nobody), ("master-db", "5", ""), ("master-db:0", "5", "")):
@@ -689,7 +689,7 @@ class Both(Verdicts):
         rows = "# pxname,svname,status,type,check_status\nweb,n1,{},2,L7STS\nweb,n2,DOWN,2,L7STS\nweb,BACKEND,{},1,\n\n"
         clone = f'<clone id="webs">{meta("webs", promotable="{}")}{dummy("web")}</clone>'
         for leads, here, words in (("false", "UP", "webs is down on n2: it should be running there; reason: start: error, no licence (resource-stopped)"),
-                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a promotion score on any node; backend web is down "
+                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a usable promotion score on any node; backend web is down "
                                     "(resource-not-promoted)")):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone.replace('{}', leads)))}",

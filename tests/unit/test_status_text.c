@@ -236,10 +236,63 @@ static void a_damaged_status_keeps_the_promises_of_the_model(void **state)
 	}
 }
 
+/* The value of a node's attribute, or "". */
+static const char *attribute_of(const struct pcmk_node *node, const char *name)
+{
+	const char *value = pcmk_attribute(node, name);
+	return value == NULL ? "" : value;
+}
+
+static void empty_cells_of_a_hana_table_shift_no_column(void **state)
+{
+	static const char *const titles[] = { "clone_state", "roles", "site", "sra", "sync_state" };
+	seed = 4;
+	for (int round = 0; round < ROUNDS; round++) {
+		struct arena *arena = arena_new();
+		struct bytes text = { 0 };
+		const char *cells[NODES_MAX][ARRAY_SIZE(titles)];
+		const int hosts = 1 + below(NODES_MAX);
+		const int width = 12 + below(9);
+		bytes_printf(&text, "%-*s", width, "Hosts");
+		for (size_t k = 0; k < ARRAY_SIZE(titles); k++)
+			bytes_printf(&text, "%-*s", width, titles[k]);
+		bytes_append_string(&text, "\n--------");
+		for (int i = 0; i < hosts; i++) {
+			bytes_printf(&text, "\nhost%-*d", width - 4, i);
+			for (size_t k = 0; k < ARRAY_SIZE(titles); k++) {
+				cells[i][k] = below(3) == 0
+						      ? ""
+						      : arena_printf(arena, "v%d", below(99999));
+				bytes_printf(&text, "%-*s", width, cells[i][k]);
+			}
+		}
+		bytes_append_string(&text, "\noak:~ # exit\n");
+		const struct pacemaker *model = read_text(text.data, text.len, arena);
+		assert_non_null(model);
+		assert_int_equal(model->node_count, hosts);
+		for (int i = 0; i < hosts; i++) {
+			for (size_t k = 0; k < ARRAY_SIZE(titles); k++)
+				assert_string_equal(
+					attribute_of(&model->nodes[i],
+						     arena_printf(arena, "hana_sid_%s", titles[k])),
+					cells[i][k]);
+		}
+		for (int damage = 0; damage < 8; damage++) {
+			text.data[below((int)text.len)] = " \n\t>x"[below(5)];
+			model = read_text(text.data, text.len, arena);
+			for (size_t i = 0; model != NULL && i < model->node_count; i++)
+				assert_non_null(model->nodes[i].name);
+		}
+		bytes_done(&text);
+		arena_free(arena);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_wrapped_status_in_a_mail_is_read_as_printed),
+		cmocka_unit_test(empty_cells_of_a_hana_table_shift_no_column),
 		cmocka_unit_test(a_part_is_never_taken_for_the_whole),
 		cmocka_unit_test(a_damaged_status_keeps_the_promises_of_the_model),
 	};

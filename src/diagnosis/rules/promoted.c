@@ -182,7 +182,7 @@ static void promoted_explain(struct rule_context *ctx, struct problem *p, size_t
 	const struct pcmk_resource *r = &ctx->pacemaker->resources[leaf];
 	if (promoted_may_have_score(ctx, unit))
 		return;
-	p->statement.why = "its agent has not set a promotion score on any node";
+	p->statement.why = "its agent has not set a usable promotion score on any node";
 	/* Only the agent knows why: it logs as "drbd(shop)". */
 	p->advice.first = rules_log_step(ctx, r->nodes[0], resource_facts_base(ctx, r->id), NULL);
 	/* A database that has to wait first reports for what. */

@@ -5,6 +5,7 @@
 
 #include "diagnosis/wording/unchecked.h"
 
+#include "base/find_text.h"
 #include "base/text.h"
 #include "model/application.h"
 #include "model/cluster.h"
@@ -178,16 +179,20 @@ static bool unchecked_has_replication(const struct cluster *cluster)
 	const struct pacemaker *p = cluster->pacemaker;
 	if (p == NULL || !p->is_text)
 		return false;
-	/* DRBD marks outdated data with a constraint. */
 	for (size_t i = 0; cluster->cib == NULL && i < cluster->application_count; i++) {
-		if (cluster->applications[i].agent == AGENT_DRBD)
+		const struct application *a = &cluster->applications[i];
+		/* DRBD marks outdated data with a constraint. */
+		if (a->agent == AGENT_DRBD || (a->class == APPLICATION_UNKNOWN && !a->equals))
 			return true;
 	}
 	for (size_t i = 0; i < p->resource_count; i++) {
 		const enum pcmk_role role = p->resources[i].role;
 		if (role != PCMK_ROLE_PROMOTED && role != PCMK_ROLE_UNPROMOTED)
 			continue;
-		if (pacemaker_omits(p, PCMK_OMITS_ATTRIBUTES) || p->resources[i].agent == NULL ||
+		if (pacemaker_omits(p, PCMK_OMITS_ATTRIBUTES) ||
+		    (p->resources[i].agent == NULL &&
+		     FIND_BY(cluster->applications, cluster->application_count, resource,
+			     p->resources[i].id) == NULL) ||
 		    p->resources[pcmk_unit(p, i)].kind == PCMK_BUNDLE)
 			return true;
 	}

@@ -116,7 +116,9 @@ static void drbd_judge_unscored(const struct drbd *d, struct app_node *n)
 			name);
 	else
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD, "%s has no up-to-date data%s", name,
-			app_leader(a) == NULL ? "" : ", and DRBD fencing is not configured");
+			app_leader(a) == NULL || a->cib == NULL
+				? ""
+				: ", and DRBD fencing is not configured");
 }
 
 static bool drbd_is_client(const struct drbd *d, int64_t score)

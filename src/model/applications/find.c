@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Recognizes applications such as Galera or SAP HANA by their resource agents. */
+/* Recognizes applications such as Galera or SAP HANA by their resource agents, or else by their
+ * node attributes. */
 
 #include "model/applications/find.h"
 
@@ -14,6 +15,7 @@
 #include "base/text.h"
 #include "model/applications/app.h"
 #include "model/applications/list.h"
+#include "model/applications/marks.h"
 
 /* Resources to examine in one go, which takes some tens of microseconds. */
 #define SLICE 128
@@ -47,7 +49,6 @@ applications_find_cached_kind(struct application_search *search, const char *age
 	return kind < ARRAY_SIZE(kinds) ? kinds[kind] : NULL;
 }
 
-/* Adds a resource if it is an application. False: it is none. */
 /* Whether a status as text shows a replica of a bundle in place of the resource in it. Each would look like an application of its own. */
 static bool applications_find_is_abridged(const struct pacemaker *status,
 					  const struct pcmk_resource *r)
@@ -57,7 +58,10 @@ static bool applications_find_is_abridged(const struct pacemaker *status,
 	return text_has_prefix(r->id, status->resources[status->resources[r->parent].parent].id);
 }
 
+/* Adds a resource if it is an application. `marked` is its kind if the agent is unknown, or NULL.
+ * False: it is none. */
 static bool applications_find_add(struct application_search *search, const char *agent,
+				  const struct application_kind *marked,
 				  const struct cib_resource *cib, const char *id)
 {
 	struct cluster *cluster = search->cluster;
@@ -66,8 +70,9 @@ static bool applications_find_add(struct application_search *search, const char 
 	const struct application_rule *rule =
 		FIND_BY(snapshot->rules, snapshot->rule_count, agent, agent);
 	const struct application_kind *kind =
-		rule != NULL ? &described_application
-			     : applications_find_cached_kind(search, agent);
+		rule != NULL    ? &described_application
+		: agent == NULL ? marked
+				: applications_find_cached_kind(search, agent);
 	if (kind == NULL || id == NULL)
 		return false;
 	if (search->nodes == NULL) {
@@ -103,6 +108,19 @@ void applications_done(struct application_search *search)
 	free(search->lists);
 }
 
+static bool applications_find_add_listed(struct application_search *search, size_t index)
+{
+	const struct cluster *cluster = search->cluster;
+	const struct pcmk_resource *r = cluster->resources[index].pcmk;
+	if (!pcmk_is_leaf(r) || cluster->resources[index].head != index ||
+	    applications_find_is_abridged(cluster->pacemaker, r))
+		return false;
+	const bool lacks_agent = r->agent == NULL && cluster->pacemaker->is_text;
+	return applications_find_add(search, r->agent,
+				     lacks_agent ? marks_find_kind(cluster->pacemaker, r) : NULL,
+				     NULL, r->id);
+}
+
 /* Adds the next application. */
 bool applications_find(struct application_search *search)
 {
@@ -111,19 +129,20 @@ bool applications_find(struct application_search *search)
 	const struct cib *cib = search->cluster->cib;
 	if (cib == NULL) {
 		const struct cluster *cluster = search->cluster;
+		/* SAPHanaSR-showAttr does not name the resource. */
+		if (marks_show_only_hana(cluster->pacemaker))
+			applications_find_add(search, NULL, &hana_application, NULL,
+					      hana_application.title);
 		for (size_t n = 0; n < SLICE && search->at < cluster->resource_count; n++) {
-			size_t i = search->at++;
-			const struct pcmk_resource *r = cluster->resources[i].pcmk;
-			if (pcmk_is_leaf(r) && cluster->resources[i].head == i &&
-			    !applications_find_is_abridged(search->cluster->pacemaker, r) &&
-			    applications_find_add(search, r->agent, NULL, r->id))
+			if (applications_find_add_listed(search, search->at++))
 				break;
 		}
 		return search->at < cluster->resource_count;
 	}
 	for (size_t n = 0; n < SLICE && search->at < cib->resource_count; n++) {
 		const struct cib_resource *r = &cib->resources[search->at++];
-		if (r->kind == CIB_PRIMITIVE && applications_find_add(search, r->agent, r, r->id))
+		if (r->kind == CIB_PRIMITIVE &&
+		    applications_find_add(search, r->agent, NULL, r, r->id))
 			break;
 	}
 	return search->at < cib->resource_count;

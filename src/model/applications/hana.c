@@ -12,9 +12,9 @@
 
 #include "base/arena.h"
 #include "base/same.h"
-#include "base/slice.h"
 #include "base/text.h"
 #include "model/applications/app.h"
+#include "model/applications/marks.h"
 #include "model/pacemaker.h"
 
 /* The monitor of SAPHanaTopology runs every 50 s: a report that is missing two minutes after a start is a fault. */
@@ -40,6 +40,8 @@ struct hana {
 	char sid[16]; /* in lower case */
 	struct hana_node *nodes;
 	const char *leading_site;
+	/* A node that has the cluster properties, which SAPHanaSR-showAttr has printed; or NULL. */
+	const struct app_node *shown;
 	bool never; /* the configuration forbids takeovers */
 	bool registers; /* AUTOMATED_REGISTER */
 	int64_t doubt_ms; /* how long an old primary waits if both sites were primary lately */
@@ -57,9 +59,17 @@ static const char *hana_field(const char *roles, size_t n, char *out, size_t siz
 	return out;
 }
 
+static const char *hana_property(const struct hana *h, const char *name)
+{
+	return h->shown != NULL ? app_attribute(h->shown, "hana_%s_%s", h->sid, name)
+				: app_property(h->a, "hana_%s_%s", h->sid, name);
+}
+
 static const char *hana_site_property(const struct hana *h, const char *what, const char *site)
 {
-	return site == NULL ? NULL : app_property(h->a, "hana_%s_site_%s_%s", h->sid, what, site);
+	char name[128];
+	snprintf(name, sizeof(name), "site_%s_%s", what, text_or(site, ""));
+	return hana_property(h, name);
 }
 
 static bool hana_is_secondary_site(const struct hana *h, const char *site)
@@ -72,7 +82,7 @@ static const char *hana_hook_state(const struct hana *h, const char *site)
 {
 	const char *word = hana_site_property(h, "srHook", site);
 	if (word == NULL && hana_is_secondary_site(h, site))
-		word = app_property(h->a, "hana_%s_glob_srHook", h->sid);
+		word = hana_property(h, "glob_srHook");
 	return word;
 }
 
@@ -84,7 +94,7 @@ static const char *hana_polled_state(const struct hana *h, const struct app_node
 	if (word == NULL)
 		word = app_attribute(n, "hana_%s_sync_state", h->sid);
 	if (word == NULL && hana_is_secondary_site(h, site))
-		word = app_property(h->a, "hana_%s_glob_sync_state", h->sid);
+		word = hana_property(h, "glob_sync_state");
 	return word;
 }
 
@@ -260,7 +270,7 @@ static void hana_judge_secondary(const struct hana *h, struct app_node *n,
 	if (f->site == NULL)
 		app_say(h->a, n, role, COPY_UNKNOWN,
 			"the sync state of %s is unknown because its site is unknown", name);
-	else if (!app_has_properties(h->a) && !same_text(word, "SFAIL"))
+	else if (!app_has_properties(h->a) && h->shown == NULL && !same_text(word, "SFAIL"))
 		app_say(h->a, n, role, COPY_UNKNOWN,
 			"the sync state of %s is unknown (cluster properties unavailable)", name);
 	else if (word == NULL && hana_hook_state(h, f->site) == NULL &&
@@ -291,8 +301,9 @@ static void hana_judge_running(const struct hana *h, struct app_node *n, const s
 	const char *name = n->node->name;
 	bool leads = n->role == PCMK_ROLE_PROMOTED;
 	int64_t score;
-	/* With the configuration, the reason is known. */
-	bool is_refused = h->a->cib == NULL && n->role == PCMK_ROLE_UNPROMOTED &&
+	/* The configuration, or else the attributes, may have the reason. */
+	bool is_explained = h->a->cib != NULL || same_text(f->word, "SFAIL") || f->srr == 'P';
+	bool is_refused = !is_explained && n->role == PCMK_ROLE_UNPROMOTED &&
 			  app_score(h->a, n, &score) && score <= -PCMK_INFINITY;
 	if (is_refused) {
 		app_say(h->a, n, APPLICATION_SECONDARY, COPY_BAD,
@@ -327,7 +338,9 @@ static void hana_judge_node(const struct hana *h, struct app_node *n, const stru
 {
 	n->out.site = f->site;
 	n->out.sync = f->word;
-	bool has_part = f->site != NULL || n->role > PCMK_ROLE_STOPPED;
+	/* A status has no attributes of an offline node, so only a missing instance shows its part. */
+	bool is_missed = h->a->cib == NULL && n->offline && h->a->running < h->a->capacity;
+	bool has_part = f->site != NULL || n->role > PCMK_ROLE_STOPPED || is_missed;
 	if (!has_part || (n->runs == BAR_DESIGN && n->role <= PCMK_ROLE_STOPPED)) {
 		app_set(n, APPLICATION_NONE, COPY_NONE, NULL);
 	} else if (n->offline) {
@@ -419,29 +432,42 @@ static void hana_find_third_site(const struct hana *h)
 	}
 }
 
-/* Without the configuration: the SID in the attributes of the nodes; "" if there are none or several. */
-static void hana_find_sid(const struct app *a, char *sid, size_t size)
+/* Without the configuration: takes the SID from the nodes' attributes. Of several, the one in the
+ * resource's ID counts, or else none. */
+static void hana_find_sid(struct hana *h)
 {
-	static const char prefix[] = "hana_";
-	static const char suffix[] = "_clone_state";
+	const struct app *a = h->a;
+	bool is_ambiguous = false;
 	for (size_t i = 0; i < a->count; i++) {
 		const struct pcmk_node *p = a->nodes[i].node->pcmk;
 		for (size_t k = 0; k < p->attribute_count; k++) {
-			const char *name = p->attributes[k].name;
-			const char *end = strstr(name, suffix);
-			if (!text_has_prefix(name, prefix) || end == NULL ||
-			    end[strlen(suffix)] != '\0' || end <= name + strlen(prefix))
+			char sid[sizeof(h->sid)];
+			int len = 0;
+			if (sscanf(p->attributes[k].name, "hana_%15[^_]_clone_state%n", sid,
+				   &len) != 1 ||
+			    len == 0)
 				continue;
-			const char *begin = name + strlen(prefix);
-			size_t len = (size_t)(end - begin);
-			bool same = slice_is((struct slice){ begin, len }, sid);
-			if (len >= size || (sid[0] != '\0' && !same)) {
-				sid[0] = '\0';
+			is_ambiguous |= h->sid[0] != '\0' && strcmp(sid, h->sid) != 0;
+			snprintf(h->sid, sizeof(h->sid), "%s", sid);
+			if (strcasestr(a->id, sid) != NULL)
 				return;
-			}
-			snprintf(sid, size, "%.*s", (int)len, begin);
 		}
 	}
+	if (is_ambiguous)
+		h->sid[0] = '\0';
+}
+
+/* Without a resource, the roles are those that the agent has noted. */
+static void hana_take_roles(const struct hana *h)
+{
+	for (size_t i = 0; i < h->a->count; i++) {
+		struct app_node *n = &h->a->nodes[i];
+		const char *state = app_attribute(n, "hana_%s_clone_state", h->sid);
+		n->role = same_text(state, "PROMOTED")  ? PCMK_ROLE_PROMOTED
+			  : same_text(state, "DEMOTED") ? PCMK_ROLE_UNPROMOTED
+							: PCMK_ROLE_STOPPED;
+	}
+	h->a->promotable = true;
 }
 
 static void hana_read_parameters(struct hana *h)
@@ -454,7 +480,7 @@ static void hana_read_parameters(struct hana *h)
 	for (size_t i = 0; sid != NULL && sid[i] != '\0' && i + 1 < sizeof(h->sid); i++)
 		h->sid[i] = (char)tolower((unsigned char)sid[i]);
 	if (a->cib == NULL)
-		hana_find_sid(a, h->sid, sizeof(h->sid));
+		hana_find_sid(h);
 	h->never = value_same(prefer, "never") || value_same(prefer, "dr");
 	/* If this is unknown, do not claim that a registration needs a person. */
 	h->registers = a->cib == NULL || value_true(registers);
@@ -490,9 +516,13 @@ static void hana_judge(struct app *a)
 		hana_judge_without_sid(a);
 		return;
 	}
+	if (a->cib == NULL && a->capacity == 0)
+		hana_take_roles(&h);
 	h.nodes = arena_array(a->arena, a->count, sizeof(*h.nodes));
 	for (size_t i = 0; i < a->count; i++) {
 		const struct app_node *n = &a->nodes[i];
+		if (app_attribute(n, HANA_SHOWN_ATTRIBUTE) != NULL)
+			h.shown = n;
 		const char *site = app_attribute(n, "hana_%s_site", h.sid);
 		h.nodes[i].site =
 			site == NULL ? NULL : arena_strndup(a->arena, site, strcspn(site, ":"));
@@ -516,7 +546,8 @@ static void hana_judge(struct app *a)
 		mode = hana_site_property(&h, "srMode", h.leading_site);
 	if (same_text(mode, "async"))
 		a->design = "replication is asynchronous, so recent changes may be lost";
-	app_show_with(a, "SAPHanaSR-showAttr");
+	if (h.shown == NULL)
+		app_show_with(a, "SAPHanaSR-showAttr");
 }
 
 const struct application_kind hana_application = {

@@ -4,8 +4,11 @@
 /* MySQL with one master. A standby with broken replication still passes its monitor. Only an attribute for readers shows the fault, and
  * only monitors with check level 10 write it. Source: ClusterLabs/resource-agents, heartbeat/mysql. */
 
+#include "model/applications/mysql.h"
+
 #include <string.h>
 
+#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/applications/app.h"
@@ -20,6 +23,9 @@ static void mysql_judge_standby(struct app *a, struct app_node *n, const char *r
 			"unknown whether %s is replicating from the primary", name);
 	else if (strcmp(readable, "1") == 0)
 		app_set(n, APPLICATION_SECONDARY, COPY_READY, NULL);
+	else if (strcmp(readable, "0") == 0 && a->cib == NULL)
+		app_say(a, n, APPLICATION_SECONDARY, COPY_UNKNOWN,
+			"replication to %s is broken, or no monitor checks it", name);
 	else if (strcmp(readable, "0") == 0)
 		app_say(a, n, APPLICATION_SECONDARY, COPY_BAD,
 			"replication to %s is broken or lagging too far behind", name);
@@ -28,16 +34,17 @@ static void mysql_judge_standby(struct app *a, struct app_node *n, const char *r
 			"%s reports unrecognized replication state \"%s\"", name, readable);
 }
 
-/* False: no monitor checks the replication, and the attribute keeps its value from the start. */
-static bool mysql_checks_replication(const struct app *a)
+bool mysql_checks_replication(const struct cib_resource *resource)
 {
-	for (size_t i = 0; a->cib != NULL && i < a->cib->operation_count; i++) {
-		const struct cib_operation *op = &a->cib->operations[i];
+	for (size_t i = 0; i < resource->operation_count; i++) {
+		const struct cib_operation *op = &resource->operations[i];
+		int64_t level;
 		if (same_text(op->name, "monitor") && op->interval_ms > 0 &&
-		    same_text(op->check_level, "10"))
+		    op->enabled != TRI_FALSE && !value_is_promoted(op->role) &&
+		    num_i64(op->check_level, 1, INT32_MAX, &level))
 			return true;
 	}
-	return a->cib == NULL;
+	return false;
 }
 
 static void mysql_judge(struct app *a)
@@ -47,7 +54,7 @@ static void mysql_judge(struct app *a)
 	const char *reader = app_parameter(a, "reader_attribute");
 	app_judge_by_roles(a);
 	app_show_with(a, "mysql", "-e", "SHOW SLAVE STATUS\\G");
-	if (!mysql_checks_replication(a)) {
+	if (a->cib != NULL && !mysql_checks_replication(a->cib)) {
 		a->design = "no monitor checks replication (OCF_CHECK_LEVEL=10)";
 		return;
 	}

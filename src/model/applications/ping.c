@@ -69,7 +69,8 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 {
 	int64_t value;
 	const char *text = app_attribute(n, "%s", name);
-	if (wanted < 0 || !num_i64(text, 0, INT64_MAX, &value)) {
+	/* crm_mon's text has no expected value beside a 0. */
+	if (!num_i64(text, 0, INT64_MAX, &value) || (wanted < 0 && value > 0)) {
 		app_set(n, APPLICATION_MEMBER, app_after_grace(a, n, TOLD_MS, COPY_UNKNOWN),
 			wanted < 0 ? "the ping targets are unknown"
 				   : app_text(a, "%s has not reported its connectivity",
@@ -77,8 +78,9 @@ static void ping_judge_node(struct app *a, struct app_node *n, const char *name,
 		n->out.sync = text;
 		return;
 	}
-	n->out.sync = app_text(a, "%lld/%lld", (long long)value, (long long)wanted);
-	if (value >= wanted)
+	n->out.sync =
+		wanted < 0 ? text : app_text(a, "%lld/%lld", (long long)value, (long long)wanted);
+	if (wanted >= 0 && value >= wanted)
 		app_set(n, APPLICATION_MEMBER, COPY_SERVES, NULL);
 	else if (value == 0)
 		app_say(a, n, APPLICATION_MEMBER, COPY_BAD,
@@ -133,7 +135,7 @@ static void ping_judge(struct app *a)
 		else if (n->offline || n->standby)
 			n->out.copy = COPY_SPARE;
 	}
-	a->advice.first = app_look(a, NULL, "attrd_updater", "--query", "--all", "-n", name);
+	a->advice.first = app_look(a, NULL, "crm_mon", "-1", "-A");
 	const char *cut = ping_describe_cut_off(a, name);
 	if (a->disabled)
 		ping_set_verdict(a, APPLICATION_PLANNED, "stopped by its target-role");
@@ -147,10 +149,10 @@ static void ping_judge(struct app *a)
 		ping_set_verdict(a, APPLICATION_TRANSITIONAL, conclude_app_notes(a, COPY_BUSY));
 	else if (cut != NULL)
 		ping_set_verdict(a, APPLICATION_NOT_SERVED, cut);
-	else if (app_count(a, COPY_UNKNOWN) > 0)
-		ping_set_verdict(a, APPLICATION_UNKNOWN, conclude_app_notes(a, COPY_UNKNOWN));
 	else if (app_count(a, COPY_BAD) > 0)
 		ping_set_verdict(a, APPLICATION_DEGRADED, conclude_app_notes(a, COPY_BAD));
+	else if (app_count(a, COPY_UNKNOWN) > 0)
+		ping_set_verdict(a, APPLICATION_UNKNOWN, conclude_app_notes(a, COPY_UNKNOWN));
 	else
 		ping_set_verdict(a, APPLICATION_HEALTHY, "all nodes can reach all ping targets");
 }

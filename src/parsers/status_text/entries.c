@@ -189,8 +189,10 @@ static enum status_entry_kind entries_classify_in(const char *s, enum status_sec
 		return ENTRY_FAIL_COUNT;
 	if (section == STATUS_HISTORY && s[0] == '(' && strchr(second, ':') != NULL)
 		return ENTRY_OPERATION;
-	if (section == STATUS_FENCING &&
-	    text_has_prefix_of("reboot of |turning off of |off of |unfencing of |on of ", s))
+	/* `stonith_admin --history` prints them without a heading. */
+	if (text_has_prefix_of("reboot of |turning off of |off of |unfencing of |on of ", s) &&
+	    (section == STATUS_FENCING || strstr(s, " for ") != NULL ||
+	     strstr(s, "client=") != NULL))
 		return ENTRY_FENCING;
 	if (section == STATUS_TICKETS && text_has_prefix_of("granted|revoked", second))
 		return ENTRY_TICKET;
@@ -395,12 +397,18 @@ static void entries_hold(struct status_entries *entries, enum status_entry_kind 
 }
 
 /* Reads the line that was normalized last. */
-static void entries_read(struct status_entries *entries, const struct entries_shape *shape)
+static void entries_read(struct status_entries *entries, const struct entries_shape *shape,
+			 struct slice line)
 {
 	const char *s = entries->line.data;
 	const struct opening *opening = entries_find_opening(s, entries->is_inside);
 	enum status_entry_kind kind =
 		opening != NULL ? opening->kind : entries_classify(s, entries->held.section);
+	if (kind == ENTRY_NONE && (entries->held.kind == ENTRY_TABLE || hana_tables_is_header(s))) {
+		bytes_reset(&entries->line);
+		bytes_append(&entries->line, line.s, slice_head(line, HELD_MAX).len);
+		kind = ENTRY_TABLE;
+	}
 	if (kind == ENTRY_NONE && entries_join(entries, shape))
 		return;
 	if (kind == ENTRY_NONE && entries->is_inside &&
@@ -426,7 +434,7 @@ enum status_entry_kind status_text_entries_line(struct status_entries *entries, 
 	if (entries->line.len == 0)
 		entries_flush(entries);
 	else
-		entries_read(entries, &shape);
+		entries_read(entries, &shape, (struct slice){ line, len });
 	/* If a terminal has broken the line after a blank, the next one begins with a word. */
 	entries->width = len > 0 && line[len - 1] == ' ' ? 0 : shape.width;
 	return entries->held.kind;

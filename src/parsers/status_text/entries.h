@@ -45,6 +45,7 @@ enum status_entry_kind {
 	ENTRY_FENCING,
 	ENTRY_TICKET,
 	ENTRY_BAN,
+	ENTRY_TABLE, /* a line of SAPHanaSR-showAttr, with its blanks as they are */
 	ENTRY_FILLER, /* says nothing about the state */
 	ENTRY_UNKNOWN, /* has a bullet, or stands for omitted lines: "..." */
 	ENTRY_KIND_COUNT
@@ -94,6 +95,9 @@ enum status_entry_kind status_text_entries_line(struct status_entries *entries, 
 
 /* Passes on the last entry, and frees the memory. */
 void status_text_entries_end(struct status_entries *entries);
+
+/* Whether the words of a line are the header of a table of SAPHanaSR-showAttr. */
+bool hana_tables_is_header(const char *words);
 
 /* Whether a line begins with the time stamp of syslog, the journal or Pacemaker's log. */
 bool status_text_entries_is_log(const char *line, size_t len);

@@ -89,6 +89,16 @@ static struct pcmk_node *status_text_nodes_add(struct status_reader *reader, str
 	return vec_last(&reader->nodes, sizeof(node));
 }
 
+void status_text_nodes_add_unlisted(struct status_reader *reader, const char *name, int8_t online,
+				    bool is_standby)
+{
+	const struct node_state state = {
+		"", online, MAYBE, MAYBE, MAYBE, tri_of(is_standby), MAYBE
+	};
+	status_text_nodes_add(reader, (struct pcmk_node){ .name = name, .type = PCMK_NODE_MEMBER },
+			      &state);
+}
+
 enum status_read status_text_nodes_read_list(struct status_reader *reader,
 					     const struct status_entry *entry)
 {
@@ -142,11 +152,14 @@ enum status_read status_text_nodes_read_one(struct status_reader *reader,
 	return STATUS_READ_OK;
 }
 
-static void status_text_nodes_give_attributes(struct status_reader *reader)
+void status_text_nodes_give_attributes(struct status_reader *reader)
 {
 	struct pcmk_node *nodes = reader->nodes.items;
 	size_t at = map_get(&reader->node_names, reader->node);
 	if (at != MAP_NONE && reader->attributes.count > 0) {
+		for (size_t i = 0; i < nodes[at].attribute_count; i++)
+			VEC_PUSH(&reader->attributes, struct pcmk_attribute,
+				 nodes[at].attributes[i]);
 		nodes[at].attribute_count = reader->attributes.count;
 		nodes[at].attributes =
 			vec_move(&reader->attributes, sizeof(struct pcmk_attribute), reader->arena);
@@ -173,13 +186,15 @@ enum status_read status_text_nodes_read_attribute(struct status_reader *reader,
 	scan_take(&s, ":");
 	const char *remark = strstr(s, ": Connectivity is ");
 	const struct slice value = { s, remark == NULL ? strlen(s) : (size_t)(remark - s) };
+	const char *expected =
+		status_text_reader_copy(reader, scan_value(text_or(remark, ""), "Expected="));
 	bool is_secret = value.len > 0 && secret_is_pair(name.s, name.len, value.s, value.len);
 	VEC_ADD(&reader->attributes, struct pcmk_attribute,
 		.name = status_text_reader_copy(reader, name),
 		.value = is_secret ? SECRET_MASK
 				   : text_or(status_text_reader_copy(reader, value), ""),
-		.expected = status_text_reader_copy(reader,
-						    scan_value(text_or(remark, ""), "Expected=")));
+		/* "Connectivity is lost" has no number, but still marks the attribute as ping's. */
+		.expected = remark == NULL ? NULL : text_or(expected, ""));
 	return STATUS_READ_OK;
 }
 

@@ -31,6 +31,14 @@ struct status_set {
 	const char *child; /* CLONE: the id of what it clones, or NULL */
 };
 
+/* The tables of SAPHanaSR-showAttr, for hana_tables.c. */
+struct status_tables {
+	const char *header; /* of the current one; NULL: there is none yet */
+	unsigned current;
+	unsigned seen; /* a bit for each */
+	struct vec cells;
+};
+
 struct status_reader {
 	struct arena *arena;
 	struct intern *intern;
@@ -62,6 +70,7 @@ struct status_reader {
 	struct vec fencing; /* struct pcmk_fencing */
 	struct vec tickets; /* struct pcmk_ticket */
 	struct vec bans; /* struct pcmk_ban */
+	struct status_tables tables;
 };
 
 enum status_read {
@@ -87,7 +96,17 @@ enum status_read status_text_nodes_read_title(struct status_reader *reader,
 					      const struct status_entry *entry);
 enum status_read status_text_nodes_read_attribute(struct status_reader *reader,
 						  const struct status_entry *entry);
+/* Adds a member, unless the status has it already. */
+void status_text_nodes_add_unlisted(struct status_reader *reader, const char *name, int8_t online,
+				    bool is_standby);
+/* Moves the reader's `attributes` to its `node`, in front of those that it has. */
+void status_text_nodes_give_attributes(struct status_reader *reader);
 void status_text_nodes_end(struct status_reader *reader);
+
+/* hana_tables.c */
+enum status_read hana_tables_read(struct status_reader *reader, const struct status_entry *entry);
+/* Adds the hosts and their attributes. False if there are none. */
+bool hana_tables_end(struct status_reader *reader);
 
 /* resources.c */
 enum status_read status_text_resources_read_set(struct status_reader *reader,

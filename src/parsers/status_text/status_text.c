@@ -73,6 +73,7 @@ static enum status_read status_text_read_entry(struct status_reader *reader,
 	case ENTRY_FENCING: return status_text_rows_read_fencing(reader, entry);
 	case ENTRY_TICKET: return status_text_rows_read_ticket(reader, entry);
 	case ENTRY_BAN: return status_text_rows_read_ban(reader, entry);
+	case ENTRY_TABLE: return hana_tables_read(reader, entry);
 	case ENTRY_FILLER: return STATUS_READ_OK;
 	case ENTRY_UNKNOWN: return STATUS_READ_MALFORMED;
 	default: return status_text_summary_read(reader, entry);
@@ -193,10 +194,11 @@ static const void *status_text_give(struct status_reader *reader, struct vec *ve
 static void status_text_finish(struct status_reader *r, unsigned damaged)
 {
 	struct pacemaker *m = r->model;
+	const unsigned in_tables = hana_tables_end(r) ? PCMK_OMITS_ATTRIBUTES : 0;
 	status_text_nodes_end(r);
 	status_text_resources_end(r);
 	status_text_rows_end(r);
-	m->omitted = status_text_omitted(r) | damaged;
+	m->omitted = (status_text_omitted(r) & ~in_tables) | damaged;
 	m->has_history = tri_of(r->has_section[STATUS_HISTORY]);
 	m->fencing_unavailable = tri_of(r->fencing.count == 0);
 	/* No version shows a resource as managed in maintenance mode. */

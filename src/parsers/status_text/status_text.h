@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Reads the text that `crm_mon -1`, `pcs status` and `crm status` print, from Pacemaker 1.1 to 3.0. The text may be a part of that, and may
+/* Reads the text that `crm_mon -1`, `pcs status` and `crm status` print, from Pacemaker 1.1 to 3.0, and that of
+ * SAPHanaSR-showAttr and `stonith_admin --history`. The text may be a part of that, and may
  * stand in a mail or a log. What it does not say is unknown, and the sections that it lacks are in `omitted` of the model. Pure. */
 
 #pragma once
