@@ -129,6 +129,19 @@ static void explain_print_steps(struct sheet *sheet, const struct digest_help *h
 	}
 }
 
+static void explain_print_recovery(struct sheet *sheet, const struct digest_entry *entry)
+{
+	if (entry->ended == 0)
+		return;
+	const char *last = entry->ended < entry->count ? ", but not after every failure" : "";
+	sheet_label(sheet, 2, "Then:", TEXT_COLUMN);
+	if (entry->returns > 1)
+		sheet_line(sheet, TEXT_COLUMN, "it is flapping: it came back %zu times%s",
+			   entry->returns, last);
+	else
+		sheet_line(sheet, TEXT_COLUMN, "it came back%s", last);
+}
+
 /* Prints what the other lines of a summary add to it. */
 static void explain_print_parts(struct explain *explain, const struct digest_entry *summary)
 {
@@ -201,6 +214,7 @@ static void explain_print(struct explain *explain)
 			explain_print_line(&explain->sheet, entry->line);
 			explain_print_field(&explain->sheet, "Means:", entry->help.means,
 					    entry->count);
+			explain_print_recovery(&explain->sheet, entry);
 			explain_print_steps(&explain->sheet, &entry->help);
 		}
 		sheet_end(&explain->sheet);

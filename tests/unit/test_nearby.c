@@ -88,7 +88,7 @@ static void lines_with_one_meaning_are_explained_once(UNUSED void **state)
 {
 	static const char *const lines[] = {
 		"2026-12-20T08:40:21+0000 n1 corosync[1]:   [KNET  ] link: host: 2 link: 0 is down",
-		"2026-12-20T08:40:22+0000 n1 corosync[1]:   [KNET  ] link: host: 3 link: 0 is down",
+		"2026-12-20T08:40:22+0000 n1 corosync[1]:   [KNET  ] link: host: 2 link: 0 is down",
 		"2026-12-20T08:40:23+0000 n1 corosync[1]:   [QUORUM] Members[1]: 1",
 	};
 	struct nearby nearby = nearby_of(lines, ARRAY_SIZE(lines));
@@ -99,7 +99,7 @@ static void lines_with_one_meaning_are_explained_once(UNUSED void **state)
 	};
 	const struct nearby_line *items = nearby.lines.items;
 	nearby_explain(&nearby, catalogue_read(dirs, nearby.arena));
-	assert_string_equal(items[0].means, "a corosync link to a node is down");
+	assert_string_equal(items[0].means, "corosync link 0 to node 2 went down");
 	assert_null(items[1].means);
 	assert_null(items[2].means);
 	finish(&nearby);

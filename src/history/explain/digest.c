@@ -176,6 +176,12 @@ static const char *digest_gist(struct digest *digest, const struct log_meaning *
 	return count == 0 ? NULL : steps[0].words;
 }
 
+static const char *digest_key_of_meaning(struct digest *digest, const char *origin,
+					 const char *resource, const char *gist)
+{
+	return arena_printf(digest->scratch, "%s %s %s", origin, text_or(resource, ""), gist);
+}
+
 /* What the lines of an entry share. An agent logs its exit reason, and Pacemaker quotes it twice more. */
 static const char *digest_key(struct digest *digest, const struct item *item, const char *gist)
 {
@@ -189,8 +195,8 @@ static const char *digest_key(struct digest *digest, const struct item *item, co
 		/* Several daemons report one event, each in its own words. A kind's meaning is too general to show that. */
 		const struct catalogue_row *row = item->meaning.row;
 		bool is_specific = row->kind == NULL && item->meaning.means != NULL;
-		return arena_printf(arena, "%s %s %s", is_specific ? "" : row->origin,
-				    text_or(item->meaning.resource, ""), gist);
+		return digest_key_of_meaning(digest, is_specific ? "" : row->origin,
+					     item->meaning.resource, gist);
 	}
 	return arena_printf(arena, "%.*s %s", (int)parts->program.len,
 			    text_or(parts->program.s, ""), digest_shape(digest, parts->text));
@@ -441,6 +447,19 @@ static bool digest_is_fault(struct digest *digest, const struct item *item, enum
 	return false;
 }
 
+/* A daemon also logs a recovery when it starts, so one without a fault is routine. */
+static void digest_add_recovery(struct digest *digest, const struct item *item)
+{
+	const char *key = digest_key_of_meaning(digest, "", NULL, item->meaning.ends);
+	struct digest_entry *entry = digest_at(digest, map_get(&digest->keys, key));
+	if (entry == NULL || entry->ended == entry->count)
+		return;
+	const char *host = digest_name(digest, item->line->parts.host, ".");
+	entry->ended++;
+	entry->returns += same_or_none(entry->node, host);
+	digest->counts.explained++;
+}
+
 static void digest_read(struct digest *digest, const struct paste_line *line)
 {
 	struct item item;
@@ -449,6 +468,10 @@ static void digest_read(struct digest *digest, const struct paste_line *line)
 	log_meaning_find(digest->catalogue, parts, digest->scratch, &item.meaning);
 	item.has_failure_line = failure_lines_parse(parts, &item.failure_line);
 	const struct catalogue_row *row = item.meaning.row;
+	if (item.meaning.ends != NULL) {
+		digest_add_recovery(digest, &item);
+		return;
+	}
 	if (row != NULL &&
 	    (row->role == CATALOGUE_FAILED_OPERATION || row->role == CATALOGUE_FAILED_FENCING)) {
 		digest_add_failure(digest, &item);

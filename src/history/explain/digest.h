@@ -42,6 +42,8 @@ struct digest_entry {
 	struct digest_help help;
 	struct digest_entry *summary; /* that it is part of, or NULL */
 	bool is_printed; /* for the caller */
+	size_t ended; /* how many of its lines a recovery has followed */
+	size_t returns; /* those on the host of the first line, since each host logs a link's fault */
 
 	/* Only for a summary; each can be NULL. */
 	const char *reason; /* the first specific words */

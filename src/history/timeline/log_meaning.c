@@ -215,7 +215,10 @@ static bool log_meaning_complete(struct log_meaning *meaning, const struct catal
 	struct log_names own = { meaning, arena };
 	const struct catalogue_names names = { &meaning->found, log_meaning_find_name, &own };
 	meaning->means = catalogue_fill_meaning(&names, arena);
-	return true;
+	if (row->role != CATALOGUE_RECOVERY)
+		return true;
+	*meaning = (struct log_meaning){ .found.row = row, .ends = meaning->means };
+	return false;
 }
 
 /* Who has logged a line. The scheduler's messages also come from crm_verify and other tools. */

@@ -18,6 +18,7 @@ struct log_meaning {
 	const struct catalogue_row *row; /* NULL: the message is unknown, or routine */
 	const char *
 		means; /* a sentence without a period; NULL: the row has none, or the line lacks a name in it */
+	const char *ends; /* of a recovery, which has no `row`: the fault's meaning; else NULL */
 	/* What the message is about; each can be NULL. */
 	const char *node;
 	const char *resource;

@@ -205,6 +205,7 @@ static enum catalogue_role catalogue_role(const char *kind)
 	static const char *const kinds[] = {
 		[CATALOGUE_HARMLESS] = "harmless",
 		[CATALOGUE_ROUTINE] = "routine",
+		[CATALOGUE_RECOVERY] = "recovery",
 		[CATALOGUE_SUSPECT] = "suspect",
 		[CATALOGUE_FAILED_OPERATION] = "failed-operation",
 		[CATALOGUE_FAILED_FENCING] = "failed-fencing",

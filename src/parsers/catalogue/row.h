@@ -62,6 +62,7 @@ enum catalogue_role {
 	CATALOGUE_FAULT = 0,
 	CATALOGUE_HARMLESS, /* it only looks like trouble */
 	CATALOGUE_ROUTINE, /* an exception from a wider row: nothing to report */
+	CATALOGUE_RECOVERY, /* it ends the fault that has the same meaning */
 	CATALOGUE_SUSPECT, /* words that suggest an error, but do not identify a message */
 	CATALOGUE_FAILED_OPERATION,
 	CATALOGUE_FAILED_FENCING,
