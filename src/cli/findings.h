@@ -16,6 +16,7 @@ struct findings;
 struct review_report {
 	const char *cluster; /* its name, or the path of the data */
 	const char *acks_name; /* its name, for accepted findings; NULL: unknown */
+	const char *tools_host; /* the node whose scheduler simulates; NULL: this host */
 	int64_t at_ms; /* time of the configuration; CLOCK_UNKNOWN */
 	const struct findings *findings;
 	bool ascii;

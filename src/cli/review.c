@@ -39,6 +39,7 @@
 #include "config/settings.h"
 #include "diagnosis/review/review.h"
 #include "engine/collect_logs.h"
+#include "engine/engine.h"
 #include "engine/loaded_files.h"
 #include "engine/read_once.h"
 #include "engine/replay/replay_state.h"
@@ -133,8 +134,12 @@ static void review_simulate_losses(struct review *review, struct simulator *simu
 	size_t tried = 0;
 	for (size_t i = 0; i < cluster->node_count; i++)
 		members += review_is_online_member(&cluster->nodes[i]);
-	if (members < 2)
+	if (members < 2) {
+		if (cluster->counts.nodes.total > 1)
+			review_note(review,
+				    "node loss was not simulated: fewer than two nodes are online");
 		return;
+	}
 	bool on = true;
 	for (size_t i = 0; on && i < cluster->node_count; i++) {
 		if (!review_is_online_member(&cluster->nodes[i]))
@@ -245,7 +250,7 @@ static bool review_write_preview(struct plan *plan, struct simulator *simulator,
  * with `err` if there is no such finding, or it has no command. */
 static bool review_write_effects(const char *which, const struct findings *findings,
 				 const struct cluster *cluster, const struct bytes *cib,
-				 struct error *err)
+				 const char *host, struct error *err)
 {
 	const struct finding *finding = review_find(which, findings);
 	if (finding == NULL)
@@ -255,8 +260,11 @@ static bool review_write_effects(const char *which, const struct findings *findi
 				 text_or(finding->remedy, "see its source"));
 	struct arena *arena = arena_new();
 	struct simulator *simulator = simulator_new(cib->data, cib->len, SIMULATION_MS, err);
-	struct plan *plan =
-		simulator == NULL ? NULL : review_make_plan(finding, cluster, arena, err);
+	struct plan *plan = NULL;
+	if (simulator != NULL) {
+		simulator_use_host(simulator, host);
+		plan = review_make_plan(finding, cluster, arena, err);
+	}
 	bool ok = plan != NULL && review_write_preview(plan, simulator, cluster, err);
 	plan_free(plan);
 	simulator_free(simulator);
@@ -516,7 +524,8 @@ static bool review_read_configuration(const struct saved_history *saved, struct 
 
 /* Asks the scheduler: first for the loss of each node, then for the experiments, all within --timeout. */
 static void review_simulate(struct review *review, const struct settings *settings,
-			    const struct cluster *cluster, const struct saved_history *saved)
+			    const struct cluster *cluster, const struct saved_history *saved,
+			    const char *host)
 {
 	struct error err;
 	struct bytes text = { 0 };
@@ -538,6 +547,7 @@ static void review_simulate(struct review *review, const struct settings *settin
 		review_note(review, err.text);
 		return;
 	}
+	simulator_use_host(simulator, host);
 	if (has_status)
 		review_simulate_losses(review, simulator, cluster, until_ms);
 	simulator_experiment(simulator, review, has_status);
@@ -625,7 +635,7 @@ static int review_finish(struct review *review, const struct settings *settings,
 		ok = findings_write(report, settings_text(settings, OPT_FORMAT), stdout, &err);
 	else
 		ok = review_read_cib(saved, &cib, &err) &&
-		     review_write_effects(which, findings, cluster, &cib, &err);
+		     review_write_effects(which, findings, cluster, &cib, report->tools_host, &err);
 	bytes_done(&cib);
 	review_findings_free(findings);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);
@@ -717,7 +727,7 @@ static int review_cluster(const struct settings *settings, const struct cluster 
 	if (inputs != NULL && saved != NULL && saved->document_count > 1)
 		review_add_durations(review, settings, saved);
 	if (inputs == NULL || !inputs->has_excerpt)
-		review_simulate(review, settings, cluster, saved);
+		review_simulate(review, settings, cluster, saved, report->tools_host);
 	return review_finish(review, settings, cluster, saved, report);
 }
 
@@ -855,6 +865,10 @@ int review_run(const struct settings *settings)
 						.acks_name = owners_find(OWNERS_ACKS(wc->name),
 									 wc->site, settings->arena),
 						.at_ms = world.now_ms };
+		const struct source *pacemaker =
+			engine_source(read_once_engine(reading, 0), SECTION_PACEMAKER, NULL);
+		if (pacemaker != NULL && pacemaker->kind == SOURCE_SSH)
+			report.tools_host = pacemaker->host;
 		status = review_cluster(settings, wc->cluster, saved, NULL, haproxy, &report);
 		saved_history_free(saved);
 	}

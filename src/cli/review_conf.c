@@ -285,7 +285,8 @@ static bool review_conf_is_judged_there(const struct review_conf *conf)
 		return facts->keepalived == PROCESS_RUNNING && !facts->has_keepalived_draft;
 	return conf->daemon == CONF_HAPROXY &&
 	       (facts->haproxy_error != NULL ||
-		(facts->haproxy == PROCESS_RUNNING && !facts->is_conf_unchecked));
+		(!facts->is_conf_unchecked &&
+		 (facts->haproxy == PROCESS_RUNNING || facts->haproxy_conf != NULL)));
 }
 
 /* What this host's daemon could not check is no gap if that of the file's own host has. */
@@ -430,8 +431,14 @@ static bool review_conf_judge(struct conf_work *w, int64_t until_ms)
 		review_conf_report(w, &all);
 		review_conf_note_withheld(w, &all, all.has_gaps ? review_conf_gap(w) : NOTE_LIMIT);
 		is_refused = review_conf_judge_damage(w, simulator, &all);
+	} else if (review_conf_is_judged_there(w->conf)) {
+		review_conf_note(w, NOTE_LIMIT,
+				 "its own %s has checked the file for errors; warnings need %s on "
+				 "this host: %s",
+				 conf_daemons[all.daemon].name, conf_daemons[all.daemon].check,
+				 err.text);
 	} else {
-		review_conf_note(w, review_conf_gap(w), "%s was not run on this host: %s",
+		review_conf_note(w, NOTE_GAP, "%s was not run on this host: %s",
 				 conf_daemons[all.daemon].check, err.text);
 	}
 	simulator_free(simulator);

@@ -69,6 +69,11 @@ void simulator_free(struct simulator *simulator)
 	free(simulator);
 }
 
+void simulator_use_host(struct simulator *simulator, const char *host)
+{
+	simulator->source.host = host;
+}
+
 const char *simulator_file(struct simulator *simulator, const char *name, const char *data,
 			   size_t len, struct error *err)
 {
@@ -273,7 +278,7 @@ void simulator_experiment(struct simulator *simulator, struct review *review, bo
 	review_prepare(review);
 	if (!experiments_are_useful(review))
 		return;
-	struct sandbox *sandbox = sandbox_new(simulator->loop.io, NULL, &err);
+	struct sandbox *sandbox = sandbox_new(simulator->loop.io, simulator->source.host, &err);
 	if (sandbox != NULL && sandbox_load_file(sandbox, simulator->path, &err)) {
 		if (!has_status) {
 			trial_join_all(sandbox_cib(sandbox));

@@ -23,6 +23,10 @@ struct simulator;
 struct simulator *simulator_new(const char *cib, size_t len, int64_t limit_ms, struct error *err);
 void simulator_free(struct simulator *simulator); /* NULL is fine */
 
+/* Has previews and experiments use Pacemaker's tools on a node, over ssh. `host` is borrowed; NULL:
+ * those of this host. */
+void simulator_use_host(struct simulator *simulator, const char *host);
+
 /* Writes another file into the directory. Returns its path, valid until the next call or
  * simulator_free(); NULL with `err`. */
 const char *simulator_file(struct simulator *simulator, const char *name, const char *data,

@@ -59,6 +59,14 @@ class NodeLoss(Do):
         self.pacemaker = "ssh:down1,far1"
         self.assertIn(WARNING, self.ask(1, "check"))
 
+    def test_review_uses_the_scheduler_of_a_node(self):
+        self.use_ssh()
+        self.put("bin/crm_simulate", '#!/bin/sh\necho "${STAND_IN_HOST:-here}" >>"$LAB/places"\nexit 1\n', 0o755)
+        for self.pacemaker, place in ("ssh:down1,far1", "far1"), ("local", "here"):
+            self.put("places")
+            self.ask(0, "review")
+            self.assertEqual(set(self.get("places").split()), {place})
+
     def test_the_result_is_reused_until_the_cib_changes(self):
         self.put("pinned")
         self.assertEqual(self.ask(1, "check"), self.ask(1, "check"))

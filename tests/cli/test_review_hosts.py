@@ -23,6 +23,14 @@ class Review(Pair):
         self.assertEqual(found, [("haproxy-refuses", "haproxy -c on lb1"), ("daemon-warns", "lb2, keepalived -t of this host")], answer)
         self.assertNotRegex("\n".join(answer["not_checked"]), "lb2: .* stopped at")
 
+    def test_a_passive_host_checks_its_own_file_if_this_one_cannot(self):
+        self.stop_haproxy("lb2")
+        self.stand_in("haproxy", f'[ "$(hostname)" = lb2 ] || exit 127\nexec {shutil.which("haproxy", path=PATH)} "$@"')
+        self.on("lb2", "echo '# edited' >>/etc/haproxy/haproxy.cfg")
+        notes = "\n".join(json.loads(self.holter("review", "--format=json"))["not_checked"])
+        self.assertIn("its own HAProxy has checked the file for errors", notes)
+        self.assertNotIn("haproxy -c was not run", notes)
+
     def doubled_servers(self):
         findings = json.loads(self.holter("review", "--format=json"))["findings"]
         return sorted(f["evidence"].split(":")[0] for f in findings if f["code"] == "server-address-twice")

@@ -257,8 +257,10 @@ static bool baseline_start(struct baseline *baseline, const struct source *sourc
 	static const struct io_callbacks callbacks = { .done = baseline_cib_done };
 	static const char *const empty_cib[] = { "cibadmin", "--empty", NULL };
 	const char *host = source->kind == SOURCE_SSH ? source->host : NULL;
-	if (host != NULL || tool_is_installed("crm_simulate", err))
-		baseline->sandbox = sandbox_new(baseline->io, host, err);
+	/* The copy of a live cluster's CIB can name the node whose tools suit it. */
+	const char *tools_host = source->kind == SOURCE_CIB ? source->host : host;
+	if (tools_host != NULL || tool_is_installed("crm_simulate", err))
+		baseline->sandbox = sandbox_new(baseline->io, tools_host, err);
 	if (baseline->sandbox == NULL ||
 	    cib_collector.request(source, baseline->arena, baseline->requests, err) == 0 ||
 	    !folder_write(sandbox_folder(baseline->sandbox), TOOL_CIB, "", 0, err))

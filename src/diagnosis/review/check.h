@@ -77,7 +77,8 @@ struct review {
 	bool has_balancer_file; /* of HAProxy or keepalived */
 
 	const struct cib_node **members; /* cluster nodes, without remote ones */
-	size_t member_count;
+	size_t member_count; /* 0: the configuration lists none, as many files for crmsh */
+	bool is_single_node; /* the cluster is known to have only one member */
 	bool is_corosync_2; /* a corosync.conf has a setting that corosync 3 refuses */
 	bool fencing; /* whether it is on */
 	bool lacks_level_ids; /* those in `cib` are made up */

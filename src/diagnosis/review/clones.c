@@ -28,7 +28,7 @@ static bool clones_is_single(const struct cib_resource *clone)
 void check_not_interleaved(struct review *review)
 {
 	const struct cib_resource *reported = NULL;
-	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
+	for (size_t i = 0; !review->is_single_node && i < review->orders.count; i++) {
 		const struct constraint_pair *pair = &review->orders.items[i];
 		const struct cib_resource *first = review_resource(review, pair->first);
 		const struct cib_resource *then = review_resource(review, pair->then);
@@ -143,7 +143,7 @@ void clones_check_replica_score(struct review *review)
 
 void check_galera_one_promoted(struct review *review)
 {
-	for (uint32_t i = 0; review->member_count > 1 && i < review->cib->resource_count; i++) {
+	for (uint32_t i = 0; !review->is_single_node && i < review->cib->resource_count; i++) {
 		const struct cib_resource *r = review_resource(review, i);
 		const struct cib_resource *clone = review_find_clone(review, r);
 		if (!review_has_flag(r, AGENT_ALL_PRIMARY) || !review_is_promotable(review, r) ||
@@ -157,9 +157,12 @@ void check_galera_one_promoted(struct review *review)
 			review, clone->id, "%s can be promoted on only one node", clone->id);
 		finding->evidence = most == NULL ? "cib: promoted-max is not set and defaults to 1"
 						 : "cib: promoted-max=1";
-		finding->command =
-			fix_command_meta(review, clone->id, "promoted-max",
-					 review_text(review, "%zu", review->member_count));
+		if (review->member_count == 0)
+			finding->remedy = "set promoted-max to the number of nodes";
+		else
+			finding->command =
+				fix_command_meta(review, clone->id, "promoted-max",
+						 review_text(review, "%zu", review->member_count));
 	}
 }
 

@@ -389,7 +389,7 @@ static bool constraints_delays_until_promotion(const struct review *review,
 
 void check_ordered_but_apart(struct review *review)
 {
-	for (size_t i = 0; review->member_count > 1 && i < review->orders.count; i++) {
+	for (size_t i = 0; !review->is_single_node && i < review->orders.count; i++) {
 		const struct constraint_pair *pair = &review->orders.items[i];
 		const struct cib_resource *storage =
 			constraints_find_member(review, pair->first, true);

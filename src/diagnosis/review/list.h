@@ -52,6 +52,9 @@
 	X(check_promoted_not_monitored, "promoted-not-monitored", SEVERITY_WARNING, \
 	  "a failure of the promoted instance goes undetected", \
 	  "Pacemaker Explained: promotable clones, monitoring", .suits_excerpt = true) \
+	X(operations_check_replication, "replication-not-monitored", SEVERITY_WARNING, \
+	  "a replica that has stopped replicating can be promoted with old data", \
+	  "ocf_heartbeat_mysql(7)", .suits_excerpt = true) \
 	X(check_fence_race, "fence-race", SEVERITY_WARNING, \
 	  "if the link between them fails, both nodes may fence each other", \
 	  "Pacemaker Explained: fencing, pcmk_delay_base") \

@@ -13,6 +13,7 @@
 #include "base/vec.h"
 #include "diagnosis/review/agents.h"
 #include "diagnosis/review/list.h"
+#include "model/applications/mysql.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
 
@@ -120,6 +121,23 @@ void check_promoted_not_monitored(struct review *review)
 		finding->command = fix_command_operation(
 			review, r, "monitor", monitors.first->interval_ms + 1000,
 			MONITOR_TIMEOUT_MS, fix_command_promoted(review));
+	}
+}
+
+void operations_check_replication(struct review *review)
+{
+	REVIEW_FOREACH_RESOURCE (r, review) {
+		if (!operations_is_service(r) || !review_is_agent(r, "heartbeat:mysql") ||
+		    !review_is_promotable(review, r) || mysql_checks_replication(r))
+			continue;
+		struct finding *finding =
+			review_add(review, r->id, "no monitor checks the replication of %s", r->id);
+		finding->evidence = "cib: no monitor of the replicas has OCF_CHECK_LEVEL=10";
+		/* No command: the check also sets the promotion scores, and needs a login. */
+		finding->remedy =
+			"set test_user and test_passwd, and add a monitor with "
+			"OCF_CHECK_LEVEL=10 for each role; try it first, since it changes "
+			"the promotion scores and can cause a switchover";
 	}
 }
 

@@ -20,7 +20,7 @@
 void check_quorum_ignored(struct review *review)
 {
 	const char *policy = review_option(review, "no-quorum-policy", "stop");
-	if (strcasecmp(policy, "ignore") != 0 || review->member_count < 2)
+	if (strcasecmp(policy, "ignore") != 0 || review->is_single_node)
 		return;
 	struct finding *finding = review_add(review, "no-quorum-policy",
 					     "a partition without quorum keeps running resources");
@@ -30,12 +30,12 @@ void check_quorum_ignored(struct review *review)
 		finding->effect =
 			"after a network split, both partitions run all resources and corrupt data";
 	/* Without two_node, the node that is left would stop everything. */
-	if (review->member_count == 2 &&
+	if (review->member_count <= 2 &&
 	    (review->conf == NULL ||
 	     (!corosync_conf_is_on(review->conf, "quorum.two_node") &&
 	      corosync_conf_get(review->conf, "quorum.device.model") == NULL)))
-		finding->remedy = "first set two_node: 1 in the quorum section of corosync.conf, "
-				  "then delete no-quorum-policy";
+		finding->remedy = "with two nodes, first set two_node: 1 in the quorum section of "
+				  "corosync.conf, then delete no-quorum-policy";
 	else
 		finding->command = fix_command_option(review, "no-quorum-policy", NULL);
 }
@@ -62,7 +62,7 @@ static void options_switch_fencing_on(struct review *review, struct finding *fin
 /* With DLM, check_dlm_without_fencing() reports it. */
 void check_fencing_off(struct review *review)
 {
-	if (review->fencing || review->member_count < 2 || options_find_dlm(review) != NULL)
+	if (review->fencing || review->is_single_node || options_find_dlm(review) != NULL)
 		return;
 	struct finding *finding = review_add(
 		review, cib_option_name(review->cluster, "fencing-enabled"), "fencing is disabled");

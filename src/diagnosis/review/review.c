@@ -256,6 +256,9 @@ void review_prepare(struct review *review)
 		if (type == NULL || text_is_choice("member|normal", type))
 			review->members[review->member_count++] = &cib->nodes[i];
 	}
+	const bool is_in_conf = review->member_count == 0 && review->conf != NULL;
+	review->is_single_node =
+		(is_in_conf ? review->conf->node_count : review->member_count) == 1;
 	review->fencing = value_true(review_option(review, "fencing-enabled", "true"));
 }
 
@@ -349,6 +352,14 @@ static void review_note_unknown(struct review *review, bool upgrade)
 				"%zu resource%s skipped: Pacemaker ignores resources without an id",
 				review->cib->nameless,
 				review->cib->nameless == 1 ? " was" : "s were"));
+	if (review->cib != NULL && review->member_count == 0 && !review->is_excerpt && !upgrade)
+		review_note(review,
+			    "checks skipped: fence races, each node's fencing, DLM's quorum "
+			    "policy and simulated failures need the list of nodes");
+	if (review->cib != NULL && review->machines.count == 0 && !upgrade)
+		review_note_limit(review,
+				  "packages, units, kernel settings and installed agents can "
+				  "be checked only on the nodes, or in a support archive");
 	if (review->conf == NULL && !upgrade)
 		review_note(review, "checks skipped: the corosync configuration is unavailable");
 }
