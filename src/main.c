@@ -72,9 +72,10 @@ static const struct subcommand table[] = {
 		.help = "Take the steps that fix the current problems",
 		.task = SUBCOMMAND_CHANGE,
 		.is_daily = true,
-		.words = "[CODE[:SUBJECT]]",
+		.words = "[CODE[:SUBJECT]|FILE]",
 		.usage_status = 1,
 		.run = fix_main,
+		.run_files = fix_with_argument,
 	},
 	{
 		.name = "do",

@@ -18,9 +18,11 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/same.h"
+#include "base/slice.h"
 #include "base/text.h"
 #include "base/vec.h"
 #include "cli/do.h"
+#include "cli/file_state.h"
 #include "cli/fix_guard.h"
 #include "cli/typed_answer.h"
 #include "config/follow.h"
@@ -78,6 +80,8 @@ struct fix_left {
 
 struct fixing {
 	const struct settings *settings;
+	const struct simulation *simulation; /* that replays a saved history, or NULL */
+	bool is_saved; /* the state is that of a file */
 	struct arena *arena;
 	bool is_unattended;
 	int lock; /* held by an unattended run; else -1 */
@@ -133,13 +137,17 @@ static void fix_read_once(struct fixing *f)
 {
 	const struct read_once_options options = {
 		.timeout_ms = settings_ms(f->settings, OPT_TIMEOUT, -1),
-		.acks = true,
-		.counts = true,
+		.simulation = f->simulation,
+		.acks = !f->is_saved,
+		.counts = !f->is_saved,
 		.counts_anew = f->counts_anew,
-		.explains_fencing = true,
+		.explains_fencing = !f->is_saved,
 	};
 	fix_release(f);
-	f->reading = read_once_run(f->settings, &options, NULL);
+	struct error err;
+	f->reading = read_once_run(f->settings, &options, &err);
+	if (f->reading == NULL)
+		exit(error_tell(&err, FIX_REFUSED));
 	read_once_save_counts(f->reading);
 	f->now = read_once_world(f->reading).clusters;
 	f->journal_name = owners_find(OWNERS_ACTIONS(f->now->name), f->now->site, f->arena);
@@ -211,7 +219,7 @@ static void fix_read(struct fixing *f)
 		fix_read_once(f);
 	if (f->announced == 0)
 		f->seen_at_first = fix_count_seen(f);
-	if (f->incidents == NULL)
+	if (f->incidents == NULL && !f->is_saved)
 		fix_resume_incidents(f);
 	fix_track_incidents(f);
 }
@@ -644,12 +652,25 @@ static int fix_preview(struct fixing *f)
 	if (first.kind != REMEDY_ACT)
 		return EXIT_SUCCESS;
 	putchar('\n');
+	if (f->is_saved && (f->simulation != NULL || f->now->cluster->cib == NULL)) {
+		fix_say("To preview the effects, give holter the output of cibadmin --query");
+		return EXIT_SUCCESS;
+	}
 	return fix_run(f, &first);
+}
+
+static bool fix_is_code(struct slice word)
+{
+	for (enum problem_code id = PROBLEM_NONE + 1; id < PROBLEM_CODE_COUNT; id++) {
+		if (slice_is(word, problem_code_name(id)))
+			return true;
+	}
+	return false;
 }
 
 static bool fix_parse_name(struct fixing *f, struct error *err)
 {
-	if (f->settings->arg_count == 0)
+	if (f->settings->arg_count == 0 || f->is_saved)
 		return true;
 	char *code = arena_strdup(f->arena, f->settings->args[0]);
 	char *colon = strchr(code, ':');
@@ -658,11 +679,8 @@ static bool fix_parse_name(struct fixing *f, struct error *err)
 		f->subject = colon + 1;
 	}
 	f->code = code;
-	for (enum problem_code id = PROBLEM_NONE + 1; id < PROBLEM_CODE_COUNT; id++) {
-		if (same_text(problem_code_name(id), code))
-			return true;
-	}
-	return error_set(err,
+	return fix_is_code(slice_of(code)) ||
+	       error_set(err,
 			 "unknown problem code '%s'; holter fix --preview shows the current ones",
 			 code);
 }
@@ -709,10 +727,13 @@ static int fix_begin(struct fixing *f)
 	return settings_bool(f->settings, OPT_PREVIEW) ? fix_preview(f) : fix_walk(f);
 }
 
-int fix_main(const struct settings *settings)
+static int fix_perform(const struct settings *settings, const struct simulation *simulation,
+		       bool is_saved)
 {
 	struct fixing f = {
 		.settings = settings,
+		.simulation = simulation,
+		.is_saved = is_saved,
 		.arena = arena_new(),
 		.lock = -1,
 		.is_unattended = settings_bool(settings, OPT_FIX_YES),
@@ -727,4 +748,30 @@ int fix_main(const struct settings *settings)
 	vec_done(&f.left);
 	arena_free(f.arena);
 	return status;
+}
+
+int fix_main(const struct settings *settings)
+{
+	return fix_perform(settings, NULL, false);
+}
+
+static int fix_show_saved(const struct settings *settings, const struct simulation *simulation)
+{
+	return fix_perform(settings, simulation, true);
+}
+
+int fix_with_argument(const struct settings *settings, struct inputs *inputs)
+{
+	struct error err;
+	const char *word = settings->args[0];
+	const struct slice code = slice_before(slice_of(word), ":");
+	if (fix_is_code(code) ||
+	    !subcommand_is_file(arena_strndup(settings->arena, code.s, code.len)))
+		return fix_main(settings);
+	if (!settings_bool(settings, OPT_PREVIEW)) {
+		error_set(&err, "refused: holter cannot act on a file; --preview shows the steps");
+		return error_tell(&err, FIX_REFUSED);
+	}
+	const int status = file_state_show(settings, inputs, fix_show_saved, &err);
+	return status < 0 ? error_tell(&err, FIX_REFUSED) : status;
 }

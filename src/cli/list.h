@@ -24,6 +24,9 @@ enum {
 	EXIT_NOT_READ = 2,
 };
 
+/* Whether a word means a file, rather than a mistyped subcommand or code. */
+bool subcommand_is_file(const char *word);
+
 /* Shows a simulation, or without one the clusters of the settings. Returns an exit status. */
 typedef int (*cluster_display)(const struct settings *settings,
 			       const struct simulation *simulation);

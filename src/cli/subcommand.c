@@ -265,8 +265,7 @@ static bool subcommand_is_option(const char *word)
 	return word[0] == '-' && word[1] != '\0';
 }
 
-/* Whether a word that is no subcommand means a file, rather than a mistyped subcommand. */
-static bool subcommand_is_file(const char *word)
+bool subcommand_is_file(const char *word)
 {
 	return strcmp(word, "-") == 0 || strpbrk(word, "./") != NULL || access(word, F_OK) == 0;
 }
