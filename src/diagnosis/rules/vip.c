@@ -276,7 +276,9 @@ static void vip_add_without_proxy(struct rule_context *ctx, const struct path_mi
 	p->statement.then = vip_why_stays(ctx, network_find_vip(c, vip->address));
 	if (found->inferred) {
 		grade_set_basis(p, BASIS_INFERRED);
-		p->statement.then = "its clients probably need HAProxy";
+		p->statement.state = "no HAProxy";
+		p->statement.why = "its clients probably need one";
+		p->statement.then = NULL;
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s is on %s, %s is not; cib: %s", vip->id, node,
 				 haproxy, vip_tie_words(ctx, found));

@@ -97,7 +97,7 @@ static const char *item_impact_bound(const struct item *item, const struct impac
 	if (impact->hit.count > 1 || impact->others.count > 0 || !(has_hit || impact->is_named))
 		return item->problems->users;
 	return impact->kind == IMPACT_ONLY && !item->cause->statement.is_effect
-		       ? "nothing else is affected"
+		       ? "no other impact was seen"
 		       : NULL;
 }
 

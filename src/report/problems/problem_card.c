@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/clock.h"
+#include "base/name_list.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
@@ -332,32 +333,52 @@ static bool problem_card_is_being_recovered(const struct problem_card *card,
 	return action->resource != NULL && !action->is_overdue && !action->is_retry;
 }
 
+/* Whether two commands differ in more than their targets, such as in a value to set. */
+static bool problem_card_has_other_values(const struct remedy_step *first,
+					  const struct remedy_step *other)
+{
+	if (first->words.count != other->words.count)
+		return true;
+	for (size_t i = 0; i < first->words.count; i++) {
+		const char *word = other->words.items[i];
+		if (!same_text(word, first->words.items[i]) && !same_text(word, other->node) &&
+		    !text_contains(other->target, word))
+			return true;
+	}
+	return false;
+}
+
 static bool problem_card_is_repeat(const struct remedy_step *first, const struct remedy_step *other)
 {
-	if (first->kind != other->kind)
+	if (first->kind != other->kind || problem_card_has_other_values(first, other))
 		return false;
 	if (first->kind == REMEDY_ACT)
 		return first->action == other->action;
 	return first->kind == REMEDY_MANUAL && first->task == other->task &&
-	       first->words.count > 0 && first->words.count == other->words.count &&
-	       !same_or_none(first->node, other->node);
+	       first->words.count > 0 && !same_or_none(first->node, other->node);
 }
 
-/* Steps that only repeat the first one elsewhere are counted. */
+/* Steps that only repeat the first one elsewhere are named by their targets. */
 static void problem_card_fold_steps(struct problem_card *card, const struct problem *problem,
 				    struct arena *arena)
 {
 	const struct remedy_step *first = problem_command_step(problem);
 	const struct remedy_step *second = problem_otherwise_step(problem);
-	size_t more = 0;
+	struct name_list targets = name_list_new(3, " and ");
 	if (first == NULL || second == NULL || !problem_card_is_repeat(first, second))
 		return;
-	while (more + 1 < problem->steps.count &&
-	       problem_card_is_repeat(first, &problem->steps.items[more + 1]))
-		more++;
-	if (more == 0)
+	for (size_t i = 1; i < problem->steps.count; i++) {
+		const struct remedy_step *step = &problem->steps.items[i];
+		const char *target =
+			same_or_none(first->target, step->target) ? step->node : step->target;
+		if (target == NULL || !problem_card_is_repeat(first, step))
+			break;
+		name_list_add(&targets, target);
+	}
+	const char *names = name_list_take(&targets, arena);
+	if (targets.count == 0)
 		return;
-	card->otherwise = arena_printf(arena, "then do the same for %zu more", more);
+	card->otherwise = arena_printf(arena, "then do the same for %s", names);
 	card->otherwise_command = NULL;
 }
 
