@@ -95,8 +95,7 @@ static void only_the_holder_can_miss_a_peer(UNUSED void **state)
 /* The holder is this site, so its CIB has lost the ticket. */
 static void a_ticket_that_was_revoked_behind_booth_is_a_problem(UNUSED void **state)
 {
-	assert_site("active", "19:44:28", false,
-		    "ticket-not-granted shop: crm_ticket --info --ticket shop");
+	assert_site("active", "19:44:28", false, "ticket-not-granted shop: crm_mon -1 --tickets");
 }
 
 int main(void)

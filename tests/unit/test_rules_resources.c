@@ -1035,7 +1035,7 @@ static void a_resource_that_a_lost_ticket_has_frozen_needs_no_cleanup(void **sta
 	struct judged judged = judged_build(b);
 	assert_mentions(problem_command(assert_judged(&judged, PROBLEM_RESOURCE_BLOCKED,
 						      SEVERITY_WARNING, "frozen")),
-			"crm_ticket --info");
+			"crm_mon -1 --tickets");
 	judged_done(&judged);
 }
 

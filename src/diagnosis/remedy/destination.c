@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/find_text.h"
 #include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
@@ -295,9 +296,54 @@ static bool destination_bypasses_pacemaker(const struct cluster *cluster,
 	       cluster->balancer_count > 0 && host->node != CLUSTER_NONE;
 }
 
+/* A text status names a bundle's resource after its replica. To crm_resource, that name means the
+ * connection, so a cleanup needs the name in the failed action, or else the bundle's. */
+static void destination_name_bundled(const struct cluster *cluster, struct remedy_step *step,
+				     struct arena *arena)
+{
+	const struct pacemaker *status = cluster->pacemaker;
+	struct replica replica;
+	if ((step->action != DO_CLEANUP && step->action != DO_REFRESH) ||
+	    !bundle_replica(status, cluster_resource_first(cluster, step->target), &replica) ||
+	    !status->is_text)
+		return;
+	const char *bundle = status->resources[replica.bundle].id;
+	const char *guest = arena_printf(arena, "%s-%d", bundle, (int)replica.number);
+	if (!same_text(step->target, guest) ||
+	    FIND_BY(status->failures, status->failure_count, resource, guest) != NULL)
+		return;
+	const struct pcmk_failure *inner =
+		FIND_BY(status->failures, status->failure_count, node, guest);
+	const struct remedy_step *named =
+		inner == NULL ? advice_for_resource(arena, step->action, bundle, NULL)
+			      : advice_for_resource(arena, step->action, inner->resource, guest);
+	if (named == NULL)
+		return;
+	const char *lead_in = step->lead_in;
+	*step = *named;
+	step->lead_in = lead_in;
+}
+
+/* Before 2.0, Pacemaker writes to corosync's log file if there is one, and else to its own. */
+static void destination_name_old_log(const struct cluster *cluster, struct remedy_step *step,
+				     struct arena *arena)
+{
+	if (step->log == NULL || !same_text(log_search_source(step->log), PCMK_LOG) ||
+	    cluster->pacemaker == NULL ||
+	    !text_has_prefix(cluster->pacemaker->summary.dc_version, "1."))
+		return;
+	struct log_search search = *step->log;
+	search.paths = (struct log_search_list){
+		{ "/var/log/cluster/corosync.log", "/var/log/pacemaker.log" }, 2
+	};
+	log_step_set(step, &search, arena);
+}
+
 bool destination_resolve(const struct cluster *cluster, struct remedy_step *step,
 			 struct arena *arena)
 {
+	destination_name_bundled(cluster, step, arena);
+	destination_name_old_log(cluster, step, arena);
 	destination_check_action(cluster, step, arena);
 	if (step->action != DO_NOTHING || step->words.count == 0)
 		return true;

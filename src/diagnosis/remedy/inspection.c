@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Copyright The holter authors */
 
-/* Drops suggested diagnostic commands that a host cannot run, or that would print nothing. */
+/* Drops suggested diagnostic commands that a host cannot run, or that would print nothing new. */
 
 #include "diagnosis/remedy/inspection.h"
 
+#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
+#include "model/cluster.h"
 #include "model/network/network.h"
 
 static bool inspection_host_can_run(const struct network_facts *facts,
@@ -21,12 +23,46 @@ static bool inspection_host_can_run(const struct network_facts *facts,
 	       (last[0] != '/' || !text_is_among(lacks->items, lacks->count, last));
 }
 
+static bool inspection_is_corosync_saved(const struct snapshot *snapshot)
+{
+	const struct snapshot_source *source =
+		FIND_BY(snapshot->sources, snapshot->source_count, name, "corosync");
+	return source != NULL && same_text(source->kind, "file");
+}
+
+static bool inspection_has_links(const struct corosync *corosync)
+{
+	size_t links = 0;
+	for (size_t i = 0; i < corosync->node_count; i++)
+		links += corosync->nodes[i].link_count;
+	return links > 0;
+}
+
+/* Whether holter was given the command's output. That of a particular node is another view. */
+static bool inspection_was_pasted(const struct cluster *c, const struct remedy_step *step)
+{
+	const struct names *words = &step->words;
+	if (step->node != NULL)
+		return false;
+	if (words->count == 3 && same_text(words->items[0], "crm_mon") &&
+	    same_text(words->items[2], "-A"))
+		return c->pacemaker != NULL && c->pacemaker->is_text &&
+		       !pacemaker_omits(c->pacemaker, PCMK_OMITS_ATTRIBUTES | PCMK_OMITS_RESOURCES);
+	if (c->corosync == NULL || !inspection_is_corosync_saved(c->snapshot))
+		return false;
+	if (same_text(words->items[0], "corosync-quorumtool"))
+		return c->corosync->total_votes >= 0;
+	return same_text(words->items[0], "corosync-cfgtool") && inspection_has_links(c->corosync);
+}
+
 bool inspection_is_useful(const struct cluster *cluster, const struct remedy_step *step)
 {
 	const struct network *network = network_of(cluster);
 	bool is_known = false;
 	if (step->kind != REMEDY_INSPECT || step->action != DO_NOTHING)
 		return true;
+	if (inspection_was_pasted(cluster, step))
+		return false;
 	for (size_t i = 0; i < network->host_count; i++) {
 		const struct network_host *host = &network->hosts[i];
 		if (!same_or_any(step->node, host->name) && !same_text(step->node, host->login))

@@ -101,6 +101,17 @@ static bool actions_explain_unpromoted(struct rule_context *ctx, struct problem 
 	return true;
 }
 
+/* Whether a failed start keeps a resource off its node, as far as a status without fail counts
+ * shows. With start-failure-is-fatal=false, Pacemaker would have tried again there. */
+static bool actions_implies_ban(const struct rule_context *ctx, const struct pcmk_failure *f)
+{
+	const size_t first = cluster_resource_first(ctx->cluster, f->resource);
+	return ctx->pacemaker->has_history == TRI_FALSE && same_text(f->task, "start") &&
+	       first != CLUSTER_NONE &&
+	       placement_role(ctx->cluster, pcmk_unit(ctx->pacemaker, first), f->node) ==
+		       PCMK_ROLE_STOPPED;
+}
+
 /* One problem for a resource on a node: its latest failed action there. */
 static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 {
@@ -136,6 +147,12 @@ static void actions_add_failed_action(struct rule_context *ctx, size_t i)
 	p->since_ms = f->last_change.ms;
 	if (well && !actions_explain_unpromoted(ctx, p, f))
 		actions_describe_recovery(ctx, p, f);
+	if (actions_implies_ban(ctx, f)) {
+		p->statement.why = rules_words(ctx, "by default, it cannot run on ", f->node,
+					       " until a cleanup");
+		p->statement.whys = "by default, they cannot run there until a cleanup";
+		p->statement.is_effect = true;
+	}
 	/* Pacemaker tries one container of a bundle after the other on a node. */
 	struct replica replica;
 	if (!old && bundle_replica(ctx->pacemaker,
@@ -238,8 +255,7 @@ static void actions_add_fail_count(struct rule_context *ctx, const struct cluste
 		p->statement.is_effect = true;
 		p->statement.why = "the next failure bans it there";
 		p->statement.whys = "the next failure bans them there";
-		p->advice.first = rules_look(ctx, "crm_failcount", "--query", "-r", h->resource,
-					     "-N", h->node);
+		p->advice.first = rules_look(ctx, "crm_mon", "-1", "--failcounts");
 	}
 	p->evidence = rules_text(ctx, "pacemaker: %s on %s fail-count=%d migration-threshold=%d%s",
 				 h->resource, h->node, h->fail_count, h->migration_threshold,
@@ -440,8 +456,7 @@ void rule_ticket(struct rule_context *ctx)
 				ctx, REMEDY_DO(ctx->arena, DO_TICKET, "grant", ticket->id),
 				"crm_ticket", "--activate", "--ticket", ticket->id);
 		else
-			p->advice.first =
-				rules_look(ctx, "crm_ticket", "--info", "--ticket", ticket->id);
+			p->advice.first = rules_look(ctx, "crm_mon", "-1", "--tickets");
 	}
 }
 

@@ -468,7 +468,7 @@ void rule_votes_missing(struct rule_context *ctx)
 					c->expected_votes, missing == 1 ? "is" : "are");
 	p->evidence = rules_text(ctx, "corosync: Expected votes %d, Total votes %d",
 				 c->expected_votes, c->total_votes);
-	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-l");
+	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
 	quorum_relate_absent(ctx, p->hop);
 }
 
@@ -513,6 +513,12 @@ void rule_quorum_margin(struct rule_context *ctx)
 	p->evidence =
 		rules_text(ctx, "corosync: Total votes %d, Quorum %d", c->total_votes, c->quorum);
 	p->advice.first = rules_look(ctx, "corosync-quorumtool", "-s");
+	if (c->total_votes >= c->expected_votes)
+		p->advice.then = rules_manual_step(
+			ctx, c->expected_votes == 2
+				     ? "add a quorum device or a third node; with fencing, "
+				       "two_node: 1 in corosync.conf is enough"
+				     : "add a quorum device, or spread the votes evenly");
 	quorum_relate_absent(ctx, p->hop);
 }
 

@@ -171,8 +171,7 @@ static void resources_describe_frozen(struct rule_context *ctx, struct problem *
 				    .location = p->node,
 				    .why = rules_words(ctx, "ticket ", ctx->items[ticket].subject,
 						       " must be granted again") };
-	p->advice.first =
-		rules_look(ctx, "crm_ticket", "--info", "--ticket", ctx->items[ticket].subject);
+	p->advice.first = rules_look(ctx, "crm_mon", "-1", "--tickets");
 	rules_concern_subject_of(ctx, p, ticket);
 }
 

@@ -15,6 +15,7 @@
 #include "diagnosis/rules/proxy_views.h"
 #include "model/inventory/links.h"
 #include "model/names.h"
+#include "model/network/daemon_use.h"
 #include "model/network/network.h"
 #include "model/profile.h"
 #include "model/units/error_text.h"
@@ -57,6 +58,24 @@ static const char *server_facts_checker(const struct rule_context *ctx,
 	return host == NULL ? NULL : host->login;
 }
 
+static bool server_facts_expects_proxy_header(const struct rule_context *ctx,
+					      const struct cluster_proxy *server)
+{
+	const struct network_proxy *conf =
+		network_find_proxy(ctx->cluster, server->instance, server->row->proxy);
+	return conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0;
+}
+
+static const struct remedy_step *server_facts_curl_step(struct rule_context *ctx,
+							const struct cluster_proxy *server,
+							const char *options, const char *url)
+{
+	const char *checker = server_facts_checker(ctx, server);
+	return server_facts_expects_proxy_header(ctx, server)
+		       ? rules_look_on(ctx, checker, "curl", options, "--haproxy-protocol", url)
+		       : rules_look_on(ctx, checker, "curl", options, url);
+}
+
 /* The command that repeats a check which got an answer: by HTTP if its code is an HTTP status, with TLS if HAProxy uses it
  * for the server. A database counts each further attempt as an error of this host, and blocks it in the end. */
 static const struct remedy_step *server_facts_answer_step(struct rule_context *ctx,
@@ -80,11 +99,17 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	if (service_check_address(proxy, ctx->scratch) == NULL &&
 	    (profile_has(profile, PROFILE_SINGLE_WRITER) || profile_has(profile, PROFILE_DATABASE)))
 		by_http = false;
-	if (by_http && conf != NULL && (conf->check & CHECK_SENDS_PROXY) != 0)
-		return rules_look_on(ctx, checker, "curl", secured ? "-ik" : "-i",
-				     "--haproxy-protocol", url);
+	/* An HTTP check of a TCP service often goes to another port, which statistics do not show. */
+	if (by_http && service != NULL && !service->is_http && proxy->state == NULL && conf == NULL)
+		return advice_keep(
+			ctx->arena,
+			REMEDY_LOOK(
+				ctx->arena, checker,
+				"find out whether the check uses another port, and repeat it there",
+				"grep", "-nw", rules_words(ctx, "server *", server->name),
+				DAEMON_USE_HAPROXY_FILE));
 	if (by_http)
-		return rules_look_on(ctx, checker, "curl", secured ? "-ik" : "-i", url);
+		return server_facts_curl_step(ctx, proxy, secured ? "-ik" : "-i", url);
 	return error_text_kind(text) == REASON_HOST_BLOCKED
 		       ? rules_run(ctx, REMEDY_RISK_STOPS, host, "mysqladmin", "flush-hosts")
 		       : NULL;
@@ -104,6 +129,10 @@ const struct remedy_step *server_facts_check_step(struct rule_context *ctx, size
 	const char *at_host = rules_words(
 		ctx, strchr(host, ':') == NULL ? host : rules_words(ctx, "[", host, "]"), ":",
 		port);
+	/* openssl cannot send the PROXY header. curl shows the handshake, whatever protocol follows. */
+	if (text_has_prefix(status, "L6") && server_facts_expects_proxy_header(ctx, server))
+		return server_facts_curl_step(ctx, server, "-vkm10",
+					      rules_words(ctx, "https://", at_host, "/"));
 	if (text_has_prefix(status, "L6"))
 		return rules_look_on(ctx, checker, "openssl", "s_client", "-connect", at_host);
 	if (same_text(status, "L7STS"))
