@@ -689,7 +689,8 @@ class Both(Verdicts):
         rows = "# pxname,svname,status,type,check_status\nweb,n1,{},2,L7STS\nweb,n2,DOWN,2,L7STS\nweb,BACKEND,{},1,\n\n"
         clone = f'<clone id="webs">{meta("webs", promotable="{}")}{dummy("web")}</clone>'
         for leads, here, words in (("false", "UP", "webs is down on n2: it should be running there; reason: start: error, no licence (resource-stopped)"),
-                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a usable promotion score on any node; backend web is down "
+                                   ("true", "DOWN", "webs has no promoted instance: its agent has not set a usable promotion score on any node; "
+                                    "backend web is down "
                                     "(resource-not-promoted)")):
             status = state(1, CUT + ran("web", 1)) + state(2, refused("web", 2, "no licence") if here == "UP" else ran("web", 2))
             line = run("check", "--corosync=off", f"--pacemaker=cib:{self.write('cib.xml', cib(status, clone.replace('{}', leads)))}",

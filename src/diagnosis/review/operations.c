@@ -13,7 +13,7 @@
 #include "base/vec.h"
 #include "diagnosis/review/agents.h"
 #include "diagnosis/review/list.h"
-#include "model/applications/mysql.h"
+#include "model/mysql_monitor.h"
 #include "model/names.h"
 #include "model/pacemaker.h"
 
@@ -128,7 +128,7 @@ void operations_check_replication(struct review *review)
 {
 	REVIEW_FOREACH_RESOURCE (r, review) {
 		if (!operations_is_service(r) || !review_is_agent(r, "heartbeat:mysql") ||
-		    !review_is_promotable(review, r) || mysql_checks_replication(r))
+		    !review_is_promotable(review, r) || mysql_monitor_checks_replication(r))
 			continue;
 		struct finding *finding =
 			review_add(review, r->id, "no monitor checks the replication of %s", r->id);

@@ -14,7 +14,7 @@
 #include "base/same.h"
 #include "base/text.h"
 #include "model/applications/app.h"
-#include "model/applications/marks.h"
+#include "model/hana_shown.h"
 #include "model/pacemaker.h"
 
 /* The monitor of SAPHanaTopology runs every 50 s: a report that is missing two minutes after a start is a fault. */

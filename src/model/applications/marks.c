@@ -22,11 +22,11 @@
 /* An ID in which a word begins with one of these: "db2_shop", but not "HDB20". */
 #define WORD(words) "?(*[!a-z])@(" words ")*"
 
-/* What ties an attribute to a resource. */
-enum marks_tie {
-	TIE_ID, /* the attribute has the resource's ID */
-	TIE_NAME, /* the ID has one of the words, since several agents write such an attribute */
-	TIE_PROMOTABLE, /* the resource is promotable, and has one of the words or is the only one */
+/* What shows that an attribute belongs to a resource. */
+enum marks_match {
+	MATCH_ID, /* the attribute has the resource's ID */
+	MATCH_NAME, /* the ID has one of the words, since several agents write such an attribute */
+	MATCH_PROMOTABLE, /* the resource is promotable, and has one of the words or is the only one */
 };
 
 /* The first match counts. Source: the agents, as named in the file of each kind. */
@@ -35,24 +35,24 @@ static const struct marks_row {
 	/* A pattern for NAME=VALUE. If it has two parts, the ID goes between them. */
 	const char *before;
 	const char *after;
-	enum marks_tie tie;
+	enum marks_match match;
 	const char *words; /* a pattern for the ID, in any case */
 } marks[] = {
-	{ &pgsql_application, "", "-@(data-status|master-baseline|xlog-loc)=*", TIE_ID, "*" },
-	{ &galera_application, "", "-@(last-committed|?(safe-to-)bootstrap|no-grastate)=*", TIE_ID,
-	  "*" },
-	{ &rabbitmq_application, "rmq-node-attr-?(last-known-)", "=*", TIE_ID, "*" },
-	{ &hana_application, HANA_MARK, NULL, TIE_PROMOTABLE, "*@(hana|hdb)*" },
-	{ &db2_application, "db2hadr[-_]*", NULL, TIE_PROMOTABLE, WORD("db2") },
+	{ &pgsql_application, "", "-@(data-status|master-baseline|xlog-loc)=*", MATCH_ID, "*" },
+	{ &galera_application, "", "-@(last-committed|?(safe-to-)bootstrap|no-grastate)=*",
+	  MATCH_ID, "*" },
+	{ &rabbitmq_application, "rmq-node-attr-?(last-known-)", "=*", MATCH_ID, "*" },
+	{ &hana_application, HANA_MARK, NULL, MATCH_PROMOTABLE, "*@(hana|hdb)*" },
+	{ &db2_application, "db2hadr[-_]*", NULL, MATCH_PROMOTABLE, WORD("db2") },
 	/* The mariadb agent writes the same attribute. */
-	{ &mysql_application, "readable=*", NULL, TIE_PROMOTABLE, "*@(mysql|maria)*" },
-	{ &rabbitmq_application, "rabbit-start-time=*", NULL, TIE_NAME, WORD("rabbit|rmq") },
-	{ &drbd_application, "master-", "=*", TIE_NAME, "*drbd*" },
-	{ &redis_application, "master-", "=*", TIE_NAME, WORD("redis") },
-	{ &paf_application, "master-", "=1001", TIE_NAME, WORD("pg|postgres|paf") },
-	{ &db2_application, "master-", "=*", TIE_NAME, WORD("db2") },
-	{ &etcd_application, "@(member|cluster)_id=*", NULL, TIE_NAME, WORD("etcd") },
-	{ &ping_application, "@(pingd=*|*" EXPECTED ")", NULL, TIE_NAME, WORD("ping") },
+	{ &mysql_application, "readable=*", NULL, MATCH_PROMOTABLE, "*@(mysql|maria)*" },
+	{ &rabbitmq_application, "rabbit-start-time=*", NULL, MATCH_NAME, WORD("rabbit|rmq") },
+	{ &drbd_application, "master-", "=*", MATCH_NAME, "*drbd*" },
+	{ &redis_application, "master-", "=*", MATCH_NAME, WORD("redis") },
+	{ &paf_application, "master-", "=1001", MATCH_NAME, WORD("pg|postgres|paf") },
+	{ &db2_application, "master-", "=*", MATCH_NAME, WORD("db2") },
+	{ &etcd_application, "@(member|cluster)_id=*", NULL, MATCH_NAME, WORD("etcd") },
+	{ &ping_application, "@(pingd=*|*" EXPECTED ")", NULL, MATCH_NAME, WORD("ping") },
 };
 
 static bool marks_has_attribute(const struct pacemaker *status, const char *pattern)
@@ -79,11 +79,11 @@ static size_t marks_count_promotable(const struct pacemaker *status)
 	return count;
 }
 
-static bool marks_is_tied(const struct marks_row *mark, const struct pacemaker *status,
-			  const struct pcmk_resource *r)
+static bool marks_fits(const struct marks_row *mark, const struct pacemaker *status,
+		       const struct pcmk_resource *r)
 {
 	const bool is_named = fnmatch(mark->words, r->id, FNM_EXTMATCH | FNM_CASEFOLD) == 0;
-	if (mark->tie != TIE_PROMOTABLE)
+	if (mark->match != MATCH_PROMOTABLE)
 		return is_named;
 	return status->resources[r->parent].promotable == TRI_TRUE &&
 	       (is_named || marks_count_promotable(status) == 1);
@@ -99,7 +99,7 @@ const struct application_kind *marks_find_kind(const struct pacemaker *status,
 		char pattern[256];
 		snprintf(pattern, sizeof(pattern), "%s%s%s", mark->before,
 			 mark->after == NULL ? "" : resource->id, text_or(mark->after, ""));
-		if (marks_is_tied(mark, status, resource) && marks_has_attribute(status, pattern))
+		if (marks_fits(mark, status, resource) && marks_has_attribute(status, pattern))
 			return mark->kind;
 	}
 	return NULL;

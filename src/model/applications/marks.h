@@ -7,10 +7,6 @@
 
 #include "model/pacemaker.h"
 
-/* A status has no cluster properties. Those that SAPHanaSR-showAttr prints become attributes of the
- * node that has this one. */
-#define HANA_SHOWN_ATTRIBUTE "SAPHanaSR-showAttr"
-
 struct application_kind;
 
 /* The kind of a clone's resource, or NULL if the attributes do not show it. */

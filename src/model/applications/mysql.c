@@ -4,14 +4,12 @@
 /* MySQL with one master. A standby with broken replication still passes its monitor. Only an attribute for readers shows the fault, and
  * only monitors with check level 10 write it. Source: ClusterLabs/resource-agents, heartbeat/mysql. */
 
-#include "model/applications/mysql.h"
-
 #include <string.h>
 
-#include "base/num.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/applications/app.h"
+#include "model/mysql_monitor.h"
 
 #define TOLD_MS INT64_C(60000)
 
@@ -34,19 +32,6 @@ static void mysql_judge_standby(struct app *a, struct app_node *n, const char *r
 			"%s reports unrecognized replication state \"%s\"", name, readable);
 }
 
-bool mysql_checks_replication(const struct cib_resource *resource)
-{
-	for (size_t i = 0; i < resource->operation_count; i++) {
-		const struct cib_operation *op = &resource->operations[i];
-		int64_t level;
-		if (same_text(op->name, "monitor") && op->interval_ms > 0 &&
-		    op->enabled != TRI_FALSE && !value_is_promoted(op->role) &&
-		    num_i64(op->check_level, 1, INT32_MAX, &level))
-			return true;
-	}
-	return false;
-}
-
 static void mysql_judge(struct app *a)
 {
 	if (app_judge_alone(a))
@@ -54,7 +39,7 @@ static void mysql_judge(struct app *a)
 	const char *reader = app_parameter(a, "reader_attribute");
 	app_judge_by_roles(a);
 	app_show_with(a, "mysql", "-e", "SHOW SLAVE STATUS\\G");
-	if (a->cib != NULL && !mysql_checks_replication(a->cib)) {
+	if (a->cib != NULL && !mysql_monitor_checks_replication(a->cib)) {
 		a->design = "no monitor checks replication (OCF_CHECK_LEVEL=10)";
 		return;
 	}

@@ -11,8 +11,8 @@
 #include "base/attr.h"
 #include "base/same.h"
 #include "base/text.h"
-#include "model/applications/marks.h"
 #include "model/cib.h"
+#include "model/hana_shown.h"
 #include "parsers/status_text/reader.h"
 
 #define BLANKS      " \t\r>"

@@ -10,4 +10,4 @@
 struct cib_resource;
 
 /* False: no monitor checks a replica's replication, and its attribute for readers stays 0. */
-bool mysql_checks_replication(const struct cib_resource *resource);
+bool mysql_monitor_checks_replication(const struct cib_resource *resource);
