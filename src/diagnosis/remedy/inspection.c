@@ -5,7 +5,6 @@
 
 #include "diagnosis/remedy/inspection.h"
 
-#include "base/find_text.h"
 #include "base/same.h"
 #include "base/text.h"
 #include "model/cluster.h"
@@ -23,11 +22,14 @@ static bool inspection_host_can_run(const struct network_facts *facts,
 	       (last[0] != '/' || !text_is_among(lacks->items, lacks->count, last));
 }
 
-static bool inspection_is_corosync_saved(const struct snapshot *snapshot)
+/* With a live source, a command shows what is current. */
+static bool inspection_has_only_files(const struct snapshot *snapshot)
 {
-	const struct snapshot_source *source =
-		FIND_BY(snapshot->sources, snapshot->source_count, name, "corosync");
-	return source != NULL && same_text(source->kind, "file");
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		if (!text_is_choice("file|cib|off", snapshot->sources[i].kind))
+			return false;
+	}
+	return true;
 }
 
 static bool inspection_has_links(const struct corosync *corosync)
@@ -48,7 +50,7 @@ static bool inspection_was_pasted(const struct cluster *c, const struct remedy_s
 	    same_text(words->items[2], "-A"))
 		return c->pacemaker != NULL && c->pacemaker->is_text &&
 		       !pacemaker_omits(c->pacemaker, PCMK_OMITS_ATTRIBUTES | PCMK_OMITS_RESOURCES);
-	if (c->corosync == NULL || !inspection_is_corosync_saved(c->snapshot))
+	if (c->corosync == NULL || !inspection_has_only_files(c->snapshot))
 		return false;
 	if (same_text(words->items[0], "corosync-quorumtool"))
 		return c->corosync->total_votes >= 0;

@@ -100,7 +100,8 @@ static const struct remedy_step *server_facts_answer_step(struct rule_context *c
 	    (profile_has(profile, PROFILE_SINGLE_WRITER) || profile_has(profile, PROFILE_DATABASE)))
 		by_http = false;
 	/* An HTTP check of a TCP service often goes to another port, which statistics do not show. */
-	if (by_http && service != NULL && !service->is_http && proxy->state == NULL && conf == NULL)
+	if (by_http && same_text(server->texts[HAP_MODE], "tcp") && proxy->state == NULL &&
+	    conf == NULL)
 		return advice_keep(
 			ctx->arena,
 			REMEDY_LOOK(

@@ -17,7 +17,7 @@
 #define HANA_MARK "hana_*_roles=*"
 
 /* Follows the value of an attribute that crm_mon knows to be ping's. */
-#define EXPECTED " (expected)"
+#define EXPECTED " expected"
 
 /* An ID in which a word begins with one of these: "db2_shop", but not "HDB20". */
 #define WORD(words) "?(*[!a-z])@(" words ")*"
