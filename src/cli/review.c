@@ -250,7 +250,8 @@ static bool review_write_preview(struct plan *plan, struct simulator *simulator,
  * with `err` if there is no such finding, or it has no command. */
 static bool review_write_effects(const char *which, const struct findings *findings,
 				 const struct cluster *cluster, const struct bytes *cib,
-				 const char *host, struct error *err)
+				 const struct settings *settings, const char *host,
+				 struct error *err)
 {
 	const struct finding *finding = review_find(which, findings);
 	if (finding == NULL)
@@ -262,7 +263,7 @@ static bool review_write_effects(const char *which, const struct findings *findi
 	struct simulator *simulator = simulator_new(cib->data, cib->len, SIMULATION_MS, err);
 	struct plan *plan = NULL;
 	if (simulator != NULL) {
-		simulator_use_host(simulator, host);
+		simulator_use_host(simulator, settings, host);
 		plan = review_make_plan(finding, cluster, arena, err);
 	}
 	bool ok = plan != NULL && review_write_preview(plan, simulator, cluster, err);
@@ -547,7 +548,7 @@ static void review_simulate(struct review *review, const struct settings *settin
 		review_note(review, err.text);
 		return;
 	}
-	simulator_use_host(simulator, host);
+	simulator_use_host(simulator, settings, host);
 	if (has_status)
 		review_simulate_losses(review, simulator, cluster, until_ms);
 	simulator_experiment(simulator, review, has_status);
@@ -635,7 +636,8 @@ static int review_finish(struct review *review, const struct settings *settings,
 		ok = findings_write(report, settings_text(settings, OPT_FORMAT), stdout, &err);
 	else
 		ok = review_read_cib(saved, &cib, &err) &&
-		     review_write_effects(which, findings, cluster, &cib, report->tools_host, &err);
+		     review_write_effects(which, findings, cluster, &cib, settings,
+					  report->tools_host, &err);
 	bytes_done(&cib);
 	review_findings_free(findings);
 	return ok ? EXIT_SUCCESS : error_tell(&err, EXIT_USAGE);

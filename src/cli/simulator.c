@@ -22,6 +22,7 @@
 #include "collectors/source.h"
 #include "diagnosis/review/experiments.h"
 #include "diagnosis/review/review.h"
+#include "engine/fleet.h"
 
 #define NAME "cib.xml"
 
@@ -69,8 +70,10 @@ void simulator_free(struct simulator *simulator)
 	free(simulator);
 }
 
-void simulator_use_host(struct simulator *simulator, const char *host)
+void simulator_use_host(struct simulator *simulator, const struct settings *settings,
+			const char *host)
 {
+	fleet_prepare_ssh(settings, simulator->loop.io);
 	simulator->source.host = host;
 }
 

@@ -17,6 +17,7 @@ struct outcome;
 struct plan;
 struct preview;
 struct review;
+struct settings;
 struct simulator;
 
 /* Saves the CIB in a private directory. After `limit_ms` there are no more previews. */
@@ -25,7 +26,8 @@ void simulator_free(struct simulator *simulator); /* NULL is fine */
 
 /* Has previews and experiments use Pacemaker's tools on a node, over ssh. `host` is borrowed; NULL:
  * those of this host. */
-void simulator_use_host(struct simulator *simulator, const char *host);
+void simulator_use_host(struct simulator *simulator, const struct settings *settings,
+			const char *host);
 
 /* Writes another file into the directory. Returns its path, valid until the next call or
  * simulator_free(); NULL with `err`. */

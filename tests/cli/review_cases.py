@@ -241,9 +241,11 @@ AVAILABILITY_GROUP = """<resources><clone id="data"><meta_attributes id="data-m"
 </clone>"""
 
 REDIS = AVAILABILITY_GROUP.replace('provider="mssql" type="ag"', 'provider="heartbeat" type="redis"')
-MYSQL = AVAILABILITY_GROUP.replace('provider="mssql" type="ag">', '''provider="heartbeat" type="mysql">
-    <instance_attributes id="sql-p"><nvpair id="sql-p1" name="test_passwd" value="x"/></instance_attributes>''').replace(
+PLAIN_MYSQL = AVAILABILITY_GROUP.replace('provider="mssql" type="ag"', 'provider="heartbeat" type="mysql"').replace(
     "</meta_attributes>", '<nvpair id="data-m2" name="notify" value="true"/></meta_attributes>')
+MYSQL = PLAIN_MYSQL.replace('type="mysql">', '''type="mysql">
+    <instance_attributes id="sql-p"><nvpair id="sql-p1" name="test_passwd" value="x"/></instance_attributes>''').replace(
+    'interval="10s"/>', 'interval="10s"><instance_attributes id="sql-l"><nvpair id="sql-l1" name="OCF_CHECK_LEVEL" value="10"/></instance_attributes></op>')
 
 BUNDLE = """<resources><bundle id="store">
   <podman image="localhost/store" replicas="2" promoted-max="1"/>
@@ -380,6 +382,7 @@ MISTAKES = [
             '<instance_attributes id="disk-p">', '<meta_attributes id="x"><nvpair id="x1" name="notify" value="true"/></meta_attributes>'
             '<instance_attributes id="disk-p">'),
     mistake("replica-outranks-primary", "sql", "<resources>", MYSQL),
+    mistake("replication-not-monitored", "sql", "<resources>", PLAIN_MYSQL),
     mistake("notify-missing", "data", "<resources>", REDIS),
     mistake("notify-missing", "data", "<resources>", AVAILABILITY_GROUP),
     mistake("node-not-fenceable", "gamma", *THIRD_NODE[:2], *THIRD_NODE[4:]),
