@@ -180,6 +180,9 @@ class Agreement(Case):
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
+    def test_the_downtime_of_a_lost_node_has_bounds(self):
+        self.assertRegex(run("report", self.PAST).stdout, r"2s to 13s +unplanned +resource database: node1 was lost")
+
     def compare(self, path):
         """The number of outages that both tell."""
         report = self.told("report", path)
