@@ -133,6 +133,10 @@ class Applications(Paste):
         squeezed = "\n".join(" ".join(line.split()) for line in classic_tables("SFAIL").splitlines()).replace(" sra ", " sra  ")
         self.assertNotIn("SFAIL", run("status", self.write("paste.txt", HEAD + clone("erp") + END + squeezed)).stdout)
 
+    def test_an_unreadable_row_is_no_lost_primary(self):
+        damaged = classic_tables("SOK").replace("oak   PROMOTED", "oak (old) PROMOTED ")
+        self.assertEqual(self.problems(HEAD + clone("erp") + END + damaged), {})
+
     def test_the_fencing_history(self):
         line = "reboot of pine by oak for pacemaker-controld.71@oak last {} at 2026-03-02 10:00:00Z\n"
         self.assertIn("fencing-failed", self.problems(line.format("failed")))

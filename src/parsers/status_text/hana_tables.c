@@ -91,7 +91,8 @@ static bool hana_tables_align(const char *header, const char *line, bool has_tim
 	return placed == count || (count == columns && !has_time);
 }
 
-static void hana_tables_read_row(struct status_reader *reader, const char *line)
+/* False if the line is no row, or its columns are unclear. */
+static bool hana_tables_read_row(struct status_reader *reader, const char *line)
 {
 	struct status_tables *tables = &reader->tables;
 	const enum hana_table table = tables->current;
@@ -101,10 +102,10 @@ static void hana_tables_read_row(struct status_reader *reader, const char *line)
 	const size_t name_len = strspn(name, NAME_CHARACTERS);
 	/* The line under the header, or a prompt. */
 	if (!isalnum((unsigned char)*name) || name_len != strcspn(name, BLANKS))
-		return;
+		return false;
 	if (!hana_tables_align(tables->header, line, table == TABLE_GLOBAL, cells)) {
 		reader->unread++;
-		return;
+		return false;
 	}
 	const char *row = status_text_reader_copy(reader, (struct slice){ name, name_len });
 	const size_t columns = hana_tables_split(tables->header, titles);
@@ -115,6 +116,7 @@ static void hana_tables_read_row(struct status_reader *reader, const char *line)
 				status_text_reader_copy(reader, titles[i]),
 				status_text_reader_copy(reader, cells[i]));
 	}
+	return true;
 }
 
 enum status_read hana_tables_read(struct status_reader *reader, const struct status_entry *entry)
@@ -125,8 +127,8 @@ enum status_read hana_tables_read(struct status_reader *reader, const struct sta
 			strlen(entry->text) - strspn(entry->text, BLANKS), words, sizeof(words));
 	const enum hana_table table = hana_tables_find(words);
 	if (table == TABLE_COUNT) {
-		if (tables->header != NULL)
-			hana_tables_read_row(reader, entry->text);
+		if (tables->header != NULL && !hana_tables_read_row(reader, entry->text))
+			tables->lacks_host |= strstr(entry->text, "MOTED") != NULL;
 		return STATUS_READ_OK;
 	}
 	if ((tables->seen & 1U << table) != 0)
@@ -225,7 +227,8 @@ bool hana_tables_end(struct status_reader *reader)
 	struct vec *cells = &reader->tables.cells;
 	const char *sid = hana_tables_find_sid(reader);
 	bool has_hosts = false;
-	for (size_t i = 0; i < cells->count;) {
+	/* Without a PROMOTED or DEMOTED host, the others would give a wrong picture. */
+	for (size_t i = 0; !reader->tables.lacks_host && i < cells->count;) {
 		const struct hana_cell *all = cells->items;
 		if (all[i].table != TABLE_HOSTS) {
 			i++;

@@ -36,6 +36,7 @@ struct status_tables {
 	const char *header; /* of the current one; NULL: there is none yet */
 	unsigned current;
 	unsigned seen; /* a bit for each */
+	bool lacks_host; /* the row of one that runs HANA could not be read */
 	struct vec cells;
 };
 
