@@ -585,11 +585,27 @@ static void run_verified(void *user, enum verify_verdict verdict, const char *wh
 	}
 }
 
+/* All servers were taken out before the first wait for their sessions, so these share one limit. */
+static int64_t run_step_limit_ms(const struct action_run *run, const struct step *step)
+{
+	if (step->until.kind != CONDITION_SERVER_IDLE)
+		return step->limit_ms;
+	return MAX(step->limit_ms - (clock_mono_ms() - run->acted_mono_ms), 0);
+}
+
 static void run_report_step(struct action_run *run, const struct step *step)
 {
 	char text[512];
-	run_report(run, "step %zu of %zu: %s", run->step + 1, run->options.plan->steps.count,
-		   plan_step_text(step, text, sizeof(text)));
+	const struct cluster *cluster = engine_cluster(run->options.engine);
+	const int64_t open = step->kind == STEP_WAIT && cluster != NULL
+				     ? condition_count_sessions(cluster, &step->until)
+				     : 0;
+	const char *wait =
+		open == 0 ? ""
+			  : arena_printf(run->arena, " (%lld open, up to %llds)", (long long)open,
+					 (long long)(run_step_limit_ms(run, step) + 500) / 1000);
+	run_report(run, "step %zu of %zu: %s%s", run->step + 1, run->options.plan->steps.count,
+		   plan_step_text(step, text, sizeof(text)), wait);
 }
 
 static void run_act_when_locked(void *data)
@@ -655,14 +671,6 @@ static void run_carry_over(struct action_run *run, const struct step *step)
 		run_note_kept(run,
 			      arena_printf(run->arena, "did not %s: %s", step->text, obstacle));
 	run_advance(run);
-}
-
-/* All servers were taken out before the first wait for their sessions, so these share one limit. */
-static int64_t run_step_limit_ms(const struct action_run *run, const struct step *step)
-{
-	if (step->until.kind != CONDITION_SERVER_IDLE)
-		return step->limit_ms;
-	return MAX(step->limit_ms - (clock_mono_ms() - run->acted_mono_ms), 0);
 }
 
 static void run_next_step(void *data)

@@ -239,21 +239,15 @@ static const char *summary_lags(const struct plan *plan, const struct preview *p
 			    statement_list_names(&names, NAMED, plan->arena));
 }
 
-/* Their clients notice even the shortest outage, and have to log in again. */
 static void summary_add_dropped(const struct plan *plan, const struct traffic_impact *traffic,
 				struct parts *parts)
 {
-	struct name_list names = name_list_new(NAMED, " and ");
-	for (size_t i = 0; i < traffic->connected.count; i++) {
-		const struct interruption *outage =
-			preview_find_outage(traffic, traffic->connected.items[i]);
-		if (outage != NULL && !outage->is_uncertain)
-			name_list_add(&names, outage->service);
-	}
-	const char *services = name_list_take(&names, plan->arena);
-	if (names.count > 0)
+	const int64_t count = traffic->cut_sessions;
+	if (count > 0)
 		parts->items[parts->count++] =
-			arena_printf(plan->arena, "open sessions of %s are dropped", services);
+			arena_printf(plan->arena, "%lld open session%s of %s will be cut",
+				     (long long)count, text_plural(count),
+				     statement_list_names(&traffic->cut, NAMED, plan->arena));
 }
 
 /* Appends the second of two interruptions to the `text` of the first, without repeating the verb. */

@@ -66,6 +66,12 @@ class Haproxy(Do):
         self.assertEqual(result.returncode, 3, result.stdout + result.stderr)
         self.assertIn("app/n1 is still in rotation", result.stderr)
 
+    def test_a_drain_counts_the_sessions_that_it_waits_for(self):
+        self.balancer.sessions = 12
+        status, shown = self.talk(["evacuate", "n1", "--yes=n1"], ("(12 open, up to 60s)", "", lambda: setattr(self.balancer, "sessions", 0)))
+        self.assertEqual(status, 0, shown)
+        self.assertIn("open sessions: 12; any still open after a minute are dropped", shown)
+
     def test_a_failing_simulation_reports_its_own_error(self):
         self.put("bin/crm_simulate", "#!/bin/sh\necho 'Schema validation of configuration is disabled' >&2; echo '<error>No way</error>'; exit 1\n", 0o755)
         self.assertIn("crm_simulate: exit status 1: No way", self.do("standby", "n1", "--preview").stdout)

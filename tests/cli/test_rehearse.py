@@ -169,8 +169,8 @@ class Rehearsal(Rehearsing):
         self.press(terminal, b":standby controller-0\r", b"Galera keeps running", b"standby drops them")
         screen = terminal.screen()
         self.assertRegex(screen, r"│ Short outage: redis is down for about \d+s; cinder, glance_api and 7 more +│\n"
-                                 r" │ are partly down for about \d+s; requests to mysql can fail and open sessions +│\n"
-                                 r" │ of nova_novncproxy and redis are dropped +│")
+                                 r" │ are partly down for about \d+s; requests to mysql can fail and \d+ open +│\n"
+                                 r" │ sessions of nova_novncproxy, mysql and redis will be cut +│")
         self.assertIn("│ ▲ Galera keeps running; if its other nodes fail too", screen)
         self.assertIn("│ Recommended: evacuate controller-0 instead (sessions finish, same outage)", screen)
         self.assertNotIn("more line", screen)

@@ -13,6 +13,7 @@
 #include "actions/task.h"
 #include "actions/text.h"
 #include "base/mem.h"
+#include "base/same.h"
 #include "base/text.h"
 #include "cli/fix_guard.h"
 #include "diagnosis/path/build.h"
@@ -94,8 +95,11 @@ static void add_haproxy(struct builder *b, const struct site *site, const char *
 	struct hap_row *row = site->is_at_vip ? site_backend(b, backend, "10.0.0.8:81", NULL)
 					      : site_backend(b, backend, "10.0.0.1:81", second);
 	row->texts[HAP_MODE] = site->mode;
-	if (site->mode != NULL)
-		row->numbers[HAP_SCUR] = 5;
+	/* Only the HAProxy with the VIP has clients. */
+	if (site->mode != NULL && same_text(name, "lb1")) {
+		row[-2].numbers[HAP_SCUR] = 5;
+		row[-1].numbers[HAP_SCUR] = 2;
+	}
 }
 
 static void end(void)
@@ -187,7 +191,16 @@ static void a_placement_decides_who_is_served(void **state)
 	} rows[] = {
 		{ { 0 }, "ip", "n2", BRIEF },
 		{ { .mode = "http" }, "ip", "n2", BRIEF },
-		{ { .mode = "tcp" }, "ip", "n2", BRIEF "; open sessions of shop are dropped" },
+		{ { .mode = "tcp" }, "ip", "n2", BRIEF "; 7 open sessions of shop will be cut" },
+		{ { .mode = "tcp", .redispatches = true },
+		  "r",
+		  "n2",
+		  "No outage: HAProxy keeps 1 of 2 servers for shop and 5 open sessions of shop "
+		  "will be cut" },
+		{ { .mode = "http", .redispatches = true },
+		  "r",
+		  "n2",
+		  "No outage: HAProxy keeps 1 of 2 servers for shop" },
 		{ { .mode = "tcp" }, "other", "n2", CALM },
 		{ { 0 }, "ip", NULL, DOWN "; 1 VIP stops" },
 		{ { .has_one_haproxy = true, .runner = UNIT }, "ip", "n2", DOWN },

@@ -865,6 +865,26 @@ static const struct cluster_proxy *condition_find_busy(const struct cluster *clu
 	return NULL;
 }
 
+int64_t condition_count_open(const struct cluster *cluster, const struct cluster_proxy *server)
+{
+	if (server == NULL)
+		return 0;
+	return MAX(server->row->numbers[HAP_SCUR], 0) +
+	       MAX(old_sessions_to_add(cluster, server), 0);
+}
+
+int64_t condition_count_sessions(const struct cluster *cluster, const struct condition *c)
+{
+	if (c->kind == CONDITION_SERVER_IDLE)
+		return condition_count_open(cluster, condition_find_row(cluster, c));
+	const struct cluster_node *node =
+		c->kind == CONDITION_NO_SESSIONS ? cluster_node_find(cluster, c->name) : NULL;
+	int64_t count = 0;
+	for (size_t i = 0; node != NULL && i < node->server_count; i++)
+		count += condition_count_open(cluster, &cluster->proxies[node->servers[i]]);
+	return count;
+}
+
 /* NULL unless only an operation keeps the condition from being a result. */
 static char *condition_unsettled_found(const struct cluster *cluster, const struct condition *c,
 				       char *out, size_t size)

@@ -111,3 +111,9 @@ char *condition_found(const struct cluster *cluster, const struct condition *con
  * The sets live in `arena`. */
 void placement_of(const struct cluster *cluster, const char *id, struct arena *arena,
 		  struct place_set *nodes, struct place_set *promoted);
+
+/* The known sessions of a server, also those in an old HAProxy process. 0 for NULL. */
+int64_t condition_count_open(const struct cluster *cluster, const struct cluster_proxy *server);
+
+/* The same of all servers whose sessions a condition waits for; 0 for any other condition. */
+int64_t condition_count_sessions(const struct cluster *cluster, const struct condition *c);

@@ -17,9 +17,8 @@
 #include "model/statement.h"
 #include "model/tri.h"
 
-/* How long sessions are given to end, and resources to leave. */
-#define SESSIONS_LIMIT_MS ((int64_t)60000)
-#define LEAVE_LIMIT_MS    ((int64_t)300000)
+/* How long resources are given to leave. */
+#define LEAVE_LIMIT_MS ((int64_t)300000)
 
 /* Whether an evacuation takes this server out of use. What is shown of a HAProxy that does not answer is old; the plan warns
  * of it. */
@@ -141,9 +140,10 @@ static bool plan_evacuate(const struct command_input *input, struct plan *plan, 
 		struct step *wait = plan_wait(
 			plan,
 			arena_printf(plan->arena, "wait for the sessions on %s to finish", name),
-			&idle, SESSIONS_LIMIT_MS);
+			&idle, SERVER_SESSIONS_MS);
 		wait->go_on = true;
 		wait->proves = plan->expected.count;
+		server_note_awaited(plan, condition_count_sessions(input->cluster, &idle));
 	}
 	if (!send_clients_away(input, plan, node, err))
 		return false;

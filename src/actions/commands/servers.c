@@ -216,6 +216,14 @@ bool server_is_read_only(const struct cluster *cluster, const struct cluster_pro
 	return false;
 }
 
+void server_note_awaited(struct plan *plan, int64_t sessions)
+{
+	if (sessions > 0)
+		plan_note_add(plan,
+			      "open sessions: %lld; any still open after a minute are dropped",
+			      (long long)sessions);
+}
+
 void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
 			      const struct cluster_proxy *proxy)
 {

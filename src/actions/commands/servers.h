@@ -46,6 +46,12 @@ void server_redirect(struct step *step, const struct cluster_proxy *server, stru
 struct condition server_condition(struct plan *plan, enum condition_kind kind,
 				  const struct cluster_proxy *proxy);
 
+/* How long a drain waits for sessions to end. */
+#define SERVER_SESSIONS_MS ((int64_t)60000)
+
+/* Notes how many it waits for, if any. */
+void server_note_awaited(struct plan *plan, int64_t sessions);
+
 /* Notes the sessions that an old HAProxy process has or may have, which no command reaches. */
 void server_note_old_sessions(struct plan *plan, const struct cluster *cluster,
 			      const struct cluster_proxy *proxy);

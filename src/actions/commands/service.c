@@ -19,14 +19,10 @@
 #include "base/text.h"
 #include "model/inventory/former_primary.h"
 #include "model/inventory/runner.h"
-#include "model/network/old_sessions.h"
 #include "model/tri.h"
 #include "model/units/restartable.h"
 #include "model/units/services.h"
 #include "model/units/stateful.h"
-
-/* Time for sessions to end. */
-#define SERVICE_SESSIONS_MS ((int64_t)60000)
 
 /* A program may take a minute to start, and checks some seconds more to notice. */
 #define SERVICE_START_MS ((int64_t)120000)
@@ -158,13 +154,6 @@ static void service_warn_of_clients(const struct command_input *input, struct pl
 }
 
 /* Those that are known. */
-static int64_t service_count_sessions(const struct cluster *cluster,
-				      const struct cluster_proxy *server)
-{
-	return MAX(server->row->numbers[HAP_SCUR], 0) +
-	       MAX(old_sessions_to_add(cluster, server), 0);
-}
-
 /* Takes a server out of use if it has clients. */
 static bool service_disable_server(const struct command_input *input, struct plan *plan,
 				   struct service_target *target,
@@ -180,7 +169,7 @@ static bool service_disable_server(const struct command_input *input, struct pla
 		plan->expected.count--; /* in the end it is up */
 		struct step *step = vec_last(&plan->steps, sizeof(*step));
 		step->idles = name;
-		target->sessions += service_count_sessions(input->cluster, server);
+		target->sessions += condition_count_open(input->cluster, server);
 	} else if (!service_is_dead(target->service, row)) {
 		service_warn_of_clients(input, plan, server, name);
 	}
@@ -200,14 +189,14 @@ static void service_await_idle(const struct command_input *input, struct plan *p
 {
 	const struct hap_row *row = server->row;
 	if (service_is_dead(target->service, row) &&
-	    service_count_sessions(input->cluster, server) == 0)
+	    condition_count_open(input->cluster, server) == 0)
 		return;
 	struct condition idle = server_condition(plan, CONDITION_SERVER_IDLE, server);
 	if (service_takes_out(input, server))
 		plan_wait(plan,
 			  arena_printf(plan->arena, "wait for the sessions on %s/%s to finish",
 				       row->proxy, row->name),
-			  &idle, SERVICE_SESSIONS_MS)
+			  &idle, SERVER_SESSIONS_MS)
 			->go_on = true;
 }
 
@@ -381,11 +370,7 @@ static void service_add_notes(struct plan *plan, const struct service_target *ta
 			      s->shares.items[i], name);
 	for (size_t i = 0; i < s->stops.count; i++)
 		plan_note_add(plan, "systemd also restarts %s", s->stops.items[i]);
-	if (target->sessions > 0)
-		plan_note_add(plan,
-			      "open sessions: %" PRId64
-			      "; any still open after a minute are dropped",
-			      target->sessions);
+	server_note_awaited(plan, target->sessions);
 }
 
 static void service_warn_of_data_loss(const struct cluster *cluster, struct plan *plan,

@@ -93,7 +93,8 @@ struct traffic_impact {
 	struct map lagging; /* services that send requests to a server after it has stopped */
 	struct map resources; /* the IDs of what stops on the routes of `outages` */
 	struct names unknown; /* the services that may fail, too */
-	struct names connected; /* the TCP services that have open sessions */
+	struct names cut; /* the TCP services that lose open sessions */
+	int64_t cut_sessions; /* their number now, in all of these */
 	const char *doubt; /* why the impact is incomplete, or NULL */
 	int64_t doubt_ms; /* the most downtime that this can hide; INT64_MAX: no bound */
 	bool sees_all; /* that is only by preview.doubts, so a verification can tell */

@@ -14,7 +14,6 @@
 #include "base/map_find.h"
 #include "base/same.h"
 #include "diagnosis/path/needs.h"
-#include "diagnosis/wording/tcp_services.h"
 #include "model/inventory/vips.h"
 #include "model/names.h"
 #include "model/network/network.h"
@@ -58,6 +57,7 @@ struct judge {
 	bool knows_binds;
 	struct backend_copy *copies; /* per cluster.services */
 	struct vec outages; /* struct interruption */
+	struct vec cut; /* const char *, for out.cut */
 	struct traffic_impact out;
 };
 
@@ -331,20 +331,64 @@ static bool traffic_is_exposed(const struct cluster_service *backend,
 	       !conf->redispatches;
 }
 
+/* The first tick at which a running server has stopped, or NULL. */
+static const size_t *traffic_find_stop(const struct judge *j, const struct judged_service *s,
+				       const struct modeled_server *server)
+{
+	if (!traffic_model_is_alive(&j->w, server, TICK_BEFORE))
+		return NULL;
+	VEC_FOREACH (const size_t, tick, &s->ticks) {
+		if (!traffic_model_is_alive(&j->w, server, *tick))
+			return tick;
+	}
+	return NULL;
+}
+
+/* Whether an HAProxy stops, or a VIP leaves its host, even if that takes no measurable time. */
+static bool traffic_loses_clients(const struct judge *j, const struct judged_service *s,
+				  const struct modeled_haproxy *haproxy)
+{
+	bool loses = false;
+	VEC_FOREACH (const size_t, tick, &s->ticks) {
+		loses |= !traffic_model_is_running(&j->w, haproxy, *tick);
+		VEC_FOREACH (const struct entrance, e, &s->entrances)
+			loses |= e->vip != PATH_NONE &&
+				 same_text(traffic_model_holder(&j->w, e->vip, TICK_BEFORE),
+					   haproxy->host) &&
+				 !same_text(traffic_model_holder(&j->w, e->vip, *tick),
+					    haproxy->host);
+	}
+	return loses;
+}
+
+/* An HTTP client repeats its request. That of a TCP service has to log in again, and notices. */
+static void traffic_count_cut(struct judge *j, const struct judged_service *s, bool is_interrupted)
+{
+	int64_t count = 0;
+	for (const struct backend_copy *copy = s->copies; copy != NULL; copy = copy->next) {
+		if (copy->backend->is_http)
+			continue;
+		const bool cuts_all = is_interrupted || traffic_loses_clients(j, s, copy->haproxy);
+		TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, copy->backend) {
+			if (cuts_all || traffic_find_stop(j, s, server) != NULL)
+				count += MAX(server->proxy->row->numbers[HAP_SCUR], 0);
+		}
+	}
+	j->out.cut_sessions += count;
+	if (count > 0)
+		VEC_PUSH(&j->cut, const char *, s->name);
+}
+
 /* Whether a server stops without a drain, while others could have served its clients. */
 static bool traffic_lags(const struct judge *j, const struct judged_service *s,
 			 const struct backend_copy *copy)
 {
 	const struct cluster_service *backend = copy->backend;
-	const size_t *end = vec_end(&s->ticks, sizeof(*end));
 	TRAFFIC_MODEL_FOREACH_SERVER (server, &j->w, backend) {
-		const size_t *tick = s->ticks.items;
-		if (!server->serves || server->taken != TAKEN_NOT ||
-		    !traffic_model_is_alive(&j->w, server, TICK_BEFORE))
+		if (!server->serves || server->taken != TAKEN_NOT)
 			continue;
-		while (tick < end && traffic_model_is_alive(&j->w, server, *tick))
-			tick++;
-		if (tick == end || !traffic_has_server(j, copy, *tick))
+		const size_t *tick = traffic_find_stop(j, s, server);
+		if (tick == NULL || !traffic_has_server(j, copy, *tick))
 			continue;
 		const struct network_proxy *conf =
 			traffic_model_find_conf(copy->haproxy, backend->backend);
@@ -401,6 +445,7 @@ static void traffic_judge_service(struct judge *j, struct backend_copy *copies)
 		traffic_add_outage(j, &outage);
 		traffic_note_resources(j, &s);
 	}
+	traffic_count_cut(j, &s, outage.count > 0 && !outage.is_uncertain && !outage.is_partial);
 	for (struct backend_copy *copy = copies; copy != NULL && !outage.lasts; copy = copy->next) {
 		copy->is_idle = has_vip && s.entrances.count > 0 && !copy->is_used_last &&
 				copy->haproxy->host != NULL;
@@ -564,6 +609,8 @@ static void traffic_run(struct judge *j)
 	out->outages = vec_give(&j->outages, sizeof(*out->outages), j->arena);
 	for (size_t i = 0; i < out->count; i++)
 		map_set(&out->indexes, out->outages[i].service, i);
+	out->cut.count = j->cut.count;
+	out->cut.items = vec_give(&j->cut, sizeof(const char *), j->arena);
 	map_give(&out->indexes, j->arena);
 	map_give(&out->lagging, j->arena);
 	map_give(&out->resources, j->arena);
@@ -657,7 +704,6 @@ void traffic_judge(struct preview *preview, const struct plan *plan, const struc
 	}
 	if (j.out.count > 0 && j.out.outages[0].lasts)
 		traffic_find_dependents(&j, preview);
-	j.out.connected = tcp_services_find(c, HAP_SCUR, j.arena);
 	preview->traffic = j.out;
 	schedule_done(&j.w.schedule);
 	arena_free(j.w.arena);
