@@ -434,8 +434,9 @@
 	  "After a day, it counts as normal, as with long polling.") \
 	X(rule_probe_failed, PROBLEM_PROBE_FAILED, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "PROBE FAILED", \
-	  "A probe got no connection, no response within 2s or a 5xx, twice in a row. " \
-	  "Intermittent failures are a warning.") \
+	  "A probe got no connection, no response in time or an error, twice in a row. " \
+	  "Intermittent failures are a warning, as is a command's WARNING. " \
+	  "A rejected login or a command's UNKNOWN is unknown.") \
 	X(rule_vip_unreachable, PROBLEM_VIP_UNREACHABLE, SEVERITY_CRITICAL, PROBLEM_LOSS, \
 	  "NO ROUTE", \
 	  "A host has the VIP, but a probe cannot reach the service there, its link is down, " \
