@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "diagnosis/rules/server_facts.h"
 #include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/unprobed.h"
 #include "model/names.h"
 #include "model/network/network.h"
 #include "model/tri.h"
@@ -314,6 +315,10 @@ static void details_answer_add_status(struct details *d, uint32_t service)
 	else
 		details_rowf(d, "status", ROLE_TEXT, "%s is %s%s.", hop->name,
 			     status.mark == MARK_UNKNOWN ? "probably up" : "up", servers);
+	if (status.health == HEALTH_OK && backend != NULL &&
+	    unprobed_is_service(d->cluster, backend))
+		details_row(d, "", ROLE_DIM,
+			    "HAProxy sees only its connections, and no probe tests its responses.");
 }
 
 void details_answer_service(struct details *d, const char *name)

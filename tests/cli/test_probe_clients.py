@@ -324,5 +324,26 @@ class Action(do_case.Do):
         self.assertEqual(warned.returncode, 0, warned.stdout + warned.stderr)
 
 
+class Reach(do_case.Do):
+    def run_with(self, command, *probes):
+        self.balancer.stats = "# pxname,svname,scur,status,type,addr,mode,\n" + "".join(
+            f"{name},a,0,UP,2,127.0.0.1:{port},{mode},\n{name},BACKEND,0,UP,1,,{mode},\n"
+            for name, port, mode in (("web", 80, "http"), ("imap", 993, "tcp"), ("queue", 9999, "tcp")))
+        self.put("holter.conf", f'cluster shop {{\npacemaker = "off"\ncorosync = "off"\nhaproxy = {{"lb=unix:{self.lab}/haproxy.sock"}}\n'
+                                f'probe = {{{", ".join(map(json.dumps, probes))}}}\nprobe-timeout = "30s"\n}}\n')
+        result = cli_case.run(command, f"--config={self.lab}/holter.conf", env=self.environment)
+        return " ".join((result.stdout + result.stderr).split())
+
+    def test_an_ok_names_the_tcp_services_without_a_probe(self):
+        self.assertRegex(self.run_with("status"), "OK.* HAProxy sees only the connections of imap and queue;")
+        self.assertIn("only the connections of queue;", self.run_with("status", "imap=exec:/bin/true"))
+        self.assertNotIn("only the connections", self.run_with("status", "imap=exec:/bin/true", "queue=exec:/bin/true"))
+
+    def test_review_prints_the_probes_to_add(self):
+        self.assertIn('probe = {"imap=imaps://host.example.org login-file=/etc/holter/probe.login", '
+                      '"queue=exec:/usr/lib/nagios/plugins/check_example"}', self.run_with("review"))
+        self.assertNotIn("probe =", self.run_with("review", "imap=exec:/bin/true", "queue=exec:/bin/true"))
+
+
 if __name__ == "__main__":
     cli_case.main()

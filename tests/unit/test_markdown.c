@@ -276,7 +276,10 @@ static void what_limits_the_answer_follows_it(void **state)
 	static const struct {
 		void (*make)(struct scene *w);
 		bool has_caveat;
-	} cases[] = { { scene_healthy, false }, { scene_stale, true }, { scene_logged_out, true } };
+	} cases[] = { { scene_failing, false },
+		      { scene_healthy, true /* it has TCP services */ },
+		      { scene_stale, true },
+		      { scene_logged_out, true } };
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct scene w;
 		cases[i].make(&w);

@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "base/text.h"
 #include "diagnosis/review/list.h"
+#include "diagnosis/review/probe_advice.h"
 #include "model/names.h"
 
 /* The index after the last server of the backend that begins at `at`. */
@@ -30,6 +31,7 @@ void check_server_unchecked(struct review *review)
 	const struct cluster *cluster = review->cluster;
 	const char **names = arena_array(review->arena, cluster->proxy_count, sizeof(*names));
 	haproxy_pools_find_unchecked(review);
+	probe_advice_note(review);
 	for (size_t i = 0, end; i < cluster->proxy_count; i = end) {
 		size_t count = 0;
 		const struct hap_row *row = cluster->proxies[i].row;

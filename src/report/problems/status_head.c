@@ -9,6 +9,7 @@
 #include "diagnosis/wording/counted.h"
 #include "diagnosis/wording/login.h"
 #include "diagnosis/wording/sentence.h"
+#include "diagnosis/wording/unprobed.h"
 #include "model/visibility.h"
 #include "report/tables/verdict.h"
 
@@ -65,6 +66,9 @@ struct status_head status_head_find(const struct world_cluster *wc, int64_t now_
 	if (verdict.mark >= MARK_UNKNOWN && verdict_sole_cause(wc) == NULL)
 		status_head_add_caveat(&head, MARK_UNKNOWN,
 				       counted_blind_spots(wc->cluster, arena));
+	/* A demo takes no probes. */
+	if (verdict.mark < MARK_UNKNOWN && !wc->demo)
+		status_head_add_caveat(&head, MARK_INFO, unprobed_caveat(wc->cluster, arena));
 	return head;
 }
 
