@@ -286,11 +286,42 @@ static void printed_settings_can_be_read_again(void **state)
 	}
 }
 
+/* Empty lines, and then a setting, in so many bytes of UTF-16. */
+static const char *write_wide_file(size_t size)
+{
+	static const char last[] = "theme = mono\n";
+	const char *path = write_file("wide.conf", "\xff\xfe");
+	const size_t empty = size / 2 - 1 - strlen(last);
+	FILE *out = fopen(path, "a");
+	assert_non_null(out);
+	for (size_t i = 0; i < empty + strlen(last); i++) {
+		fputc(i < empty ? '\n' : last[i - empty], out);
+		fputc('\0', out);
+	}
+	assert_int_equal(fclose(out), 0);
+	return path;
+}
+
+static void a_file_in_utf16_is_read_whole_or_refused(void **state)
+{
+	const size_t limit = (size_t)512 * 1024;
+	struct settings settings;
+	struct error err;
+	if (!load(&settings, FOR_CONSOLE, write_wide_file(limit), NULL, NULL, &err))
+		fail_msg("%s", err.text);
+	assert_string_equal(settings_text(&settings, OPT_THEME), "mono");
+	config_settings_done(&settings);
+
+	assert_false(load(&settings, FOR_CONSOLE, write_wide_file(limit + 2), NULL, NULL, &err));
+	assert_non_null(strstr(err.text, "wide.conf: configuration file is larger than 512 KiB"));
+}
+
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_command_reads_each_key),
 		cmocka_unit_test(printed_settings_can_be_read_again),
+		cmocka_unit_test(a_file_in_utf16_is_read_whole_or_refused),
 	};
 	return cmocka_run_group_tests(tests, make_directory, remove_directory);
 }
