@@ -44,8 +44,8 @@ struct section *server_addresses_add(struct section *statistics, const struct se
 	hap_finder_done(&finder);
 	haproxy->rows = rows;
 
-	/* A published section never changes, so this is a copy with the same times and source. It has its
- * own references and memory, and holds the original, whose strings its rows still use. */
+	/* A published section never changes, so this is a copy with the same times and source. It
+	 * has its own references and memory, and holds the original, whose strings its rows use. */
 	struct section *section = section_new(SECTION_HAPROXY, arena);
 	*section = *statistics;
 	section->refs = 1;

@@ -120,8 +120,8 @@ void engine_publish(struct engine *engine)
 	node_hosts_publish(engine_gate(engine), snapshot);
 	snapshot->is_job_orphaned = !clock_stands() && engine_is_job_orphaned(snapshot);
 	const bool is_rejudged = engine_follow_diagnosis(engine);
-	/* `seq` counts all snapshots, and `data_seq` is the last one whose data was new. Only new data
- * is joined again. It is also news unless only counters have changed that nobody looks at. */
+	/* `seq` counts all snapshots, and `data_seq` is the last one whose data was new. Only new
+	 * data is joined again. It is also news, unless only unwatched counters have changed. */
 	const bool same = !is_rejudged && engine->snapshot != NULL &&
 			  snapshot_same_data(engine->snapshot, snapshot);
 	snapshot->data_seq = same ? engine->snapshot->data_seq : snapshot->seq;

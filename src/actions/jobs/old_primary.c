@@ -125,8 +125,8 @@ void old_primary_set_values(const struct cluster *cluster, struct job_values *va
 	struct error err;
 	const char *node = job_value(values, JOB_NODE);
 	const bool has_rounds = job_value(values, JOB_TODO) != NULL;
-	/* The stages run scripts on the node, and a login shows by the boot ID that it has read. Without a
- * node, the job is only being described. */
+	/* The stages run scripts on the node, and a login shows by the boot ID that it has read.
+	 * Without a node, the job is only being described. */
 	const bool has_login = job_value(values, "boot") != NULL;
 	const bool applies = node == NULL ? has_rounds : has_login;
 
