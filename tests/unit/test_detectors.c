@@ -397,7 +397,7 @@ static void successes_that_stop_among_port_checks_warn_without_a_cause(void **st
 	};
 	/* The port checks are rare by chance, so the clients' failures are hardly a surplus. */
 	struct shortfall_detector detector = learn(&rules, 60, 90);
-	shake(&detector, &rules, 0, 105, 24);
+	shake(&detector, &rules, 0, 110, 24);
 	assert_int_equal(detector.verdict.level, SEVERITY_WARNING);
 	assert_true(detector.is_ambiguous);
 
@@ -414,6 +414,44 @@ static void successes_that_stop_among_port_checks_warn_without_a_cause(void **st
 		shake(&detector, &rules, 0, 90, 4);
 		assert_int_equal(detector.verdict.level, SEVERITY_OK);
 	}
+}
+
+static void a_night_with_only_a_monitors_port_checks_is_calm(void **state)
+{
+	static const int64_t clients[] = { 6, 18, 60, 300 };
+	static const int64_t port_checks[] = { 6, 30, 90, 360 };
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(clients) * ARRAY_SIZE(port_checks); i++) {
+		const int64_t rate = port_checks[i % ARRAY_SIZE(port_checks)];
+		struct shortfall_detector detector =
+			learn(&rules, clients[i / ARRAY_SIZE(port_checks)], rate);
+		for (int now = 0; now < 3600; now += POLL_S) {
+			const int64_t failed = rate * (now + POLL_S) / 60 - rate * now / 60;
+			const struct request_sum more = { failed, failed, POLL_S * 1000 };
+			shortfall_detector_add(&detector, more, &rules);
+			if (detector.verdict.level != SEVERITY_OK)
+				fail_msg("site %zu has an alarm after %ds", i, now);
+		}
+	}
+}
+
+static void a_chance_surplus_of_port_checks_late_in_a_lull_is_no_outage(void **state)
+{
+	const struct shortfall_rules rules = {
+		.refusal = requests_mode_find(PROBLEM_TLS_REFUSED)->refusal
+	};
+	struct shortfall_detector detector = learn(&rules, 60, 90);
+	shake(&detector, &rules, 0, 90, 120);
+	for (int now = 0; now < 16; now += POLL_S) {
+		shake(&detector, &rules, 0, 150, POLL_S);
+		assert_int_equal(detector.verdict.level, SEVERITY_OK);
+	}
+
+	/* Clients that return to a rejected certificate keep the surplus up. */
+	shake(&detector, &rules, 0, 150, 30);
+	assert_int_equal(detector.verdict.level, SEVERITY_CRITICAL);
 }
 
 static void a_single_check_needs_missing_successes_only_for_what_scans_cause(void **state)
@@ -614,6 +652,8 @@ int main(void)
 		cmocka_unit_test(a_day_of_knocks_and_scans_is_calm),
 		cmocka_unit_test(failed_handshakes_count_if_they_last),
 		cmocka_unit_test(successes_that_stop_among_port_checks_warn_without_a_cause),
+		cmocka_unit_test(a_night_with_only_a_monitors_port_checks_is_calm),
+		cmocka_unit_test(a_chance_surplus_of_port_checks_late_in_a_lull_is_no_outage),
 		cmocka_unit_test(a_single_check_needs_missing_successes_only_for_what_scans_cause),
 		cmocka_unit_test(a_long_poll_warns_only_if_its_failures_go_on),
 		cmocka_unit_test(a_heavy_scan_hides_no_outage),

@@ -63,7 +63,7 @@ static double shortfall_unexplained(const struct shortfall_state *s, struct requ
 }
 
 /* The evidence that clients have left: the refusals are too few to be theirs and the port checks'
- * together. The lack of a surplus shows nothing, since the port checks can be rare by chance. */
+ * together. The lack of a surplus shows less, since the port checks can be rare by chance. */
 static double shortfall_weigh_leaving(const struct shortfall_state *s, struct request_sum sum)
 {
 	const double due = shortfall_missing(s, sum) + shortfall_port_checks(s) * (double)sum.ms;
@@ -154,6 +154,13 @@ static bool shortfall_has_flooded(const struct shortfall_state *s, const struct 
 	       shortfall_is_flood(s, flood);
 }
 
+/* Whether the clients had been away for a minute when a run began. Their successes are then missing
+ * anyway, and irregular port checks have all night to make a small surplus by chance. */
+static bool shortfall_follows_lull(const struct shortfall_state *s, struct request_sum run)
+{
+	return s->runs[RUN_UNSERVED].ms - run.ms >= CLOCK_MINUTE_MS;
+}
+
 /* The level that the successes prove by having stopped. */
 static enum severity shortfall_prove_dry(const struct shortfall_state *s,
 					 const struct shortfall_rules *rules)
@@ -173,15 +180,17 @@ static enum severity shortfall_prove_dry(const struct shortfall_state *s,
 	 * ends if they fall far behind. */
 	const bool is_explained =
 		shortfall_unexplained(s, dry) <= 0 || shortfall_unusual(s, dry) >= ALARM_LEAST;
+	const double least = shortfall_follows_lull(s, dry) ? EVIDENCE_FAIR : EVIDENCE_HINT;
 	if (missing < ALARM_LEAST || !is_explained ||
-	    request_sum_surprise((double)dry.failed, port_checks) < EVIDENCE_HINT)
+	    request_sum_surprise((double)dry.failed, port_checks) < least)
 		return SEVERITY_OK;
 	return kind == REFUSAL_PLAIN || missing >= ROBOT_LEAST ? SEVERITY_CRITICAL
 							       : SEVERITY_WARNING;
 }
 
 /* Whether successes have stopped, and port checks may be hiding the clients' failed handshakes. A
- * first check knows the rate too poorly, and after FLOOD_MS, the lull itself lowers it. */
+ * monitor's are steady, so without any surplus, the clients have only paused. A first check knows
+ * the rate too poorly, and after FLOOD_MS, the lull itself lowers it. */
 static bool shortfall_may_be_hidden(const struct shortfall_state *s,
 				    const struct shortfall_rules *rules)
 {
@@ -189,6 +198,7 @@ static bool shortfall_may_be_hidden(const struct shortfall_state *s,
 	return rules->refusal.kind == REFUSAL_HANDSHAKE && rules->pace != DETECTOR_ONCE &&
 	       run.failed >= ALARM_LEAST && run.ms >= BURST_MS && run.ms < FLOOD_MS &&
 	       shortfall_missing(s, run) >= ALARM_LEAST + shortfall_noise(s, run) / HALF &&
+	       shortfall_unusual(s, run) >= shortfall_noise(s, run) &&
 	       shortfall_weigh_leaving(s, run) < EVIDENCE_WEAK;
 }
 
@@ -223,7 +233,7 @@ static bool shortfall_proves_dip(const struct shortfall_state *s, const struct r
 	const bool is_handshake = refusal->kind == REFUSAL_HANDSHAKE;
 	if (refusal->kind == REFUSAL_RETRY)
 		return true;
-	if (!is_handshake && s->alarm.usual.all < KNOWN_LEAST)
+	if (is_handshake ? shortfall_follows_lull(s, dip) : s->alarm.usual.all < KNOWN_LEAST)
 		return false;
 	/* A first check knows no rate, and has only the share to go by. */
 	if (s->recent.ms <= 0)
