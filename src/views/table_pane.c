@@ -803,10 +803,10 @@ void table_pane_draw(struct table_pane *pane, const struct world_cluster *wc, in
 		pane->rows.table->layer != LAYER_NONE && table_pane_node_changed(wc, NULL, now_ms);
 	table_pane_draw_titles(pane, wc, now_ms, match, surface, rect);
 	table_pane_draw_rows(pane, wc, now_ms, surface, focus);
-	const int drawn = (int)MIN(pane->rows.count - pane->list.top, (size_t)pane->seen.height);
+	const int below = pane->seen.y +
+			  (int)MIN(pane->rows.count - pane->list.top, (size_t)pane->seen.height);
 	table_filter_draw(&pane->rows, pane->filter_below ? match : NULL, surface,
-			  (struct rect){ rect.x, pane->seen.y + drawn, rect.width,
-					 pane->seen.height - drawn });
+			  (struct rect){ rect.x, below, rect.width, rect.y + rect.height - below });
 }
 
 bool table_pane_is_free(const struct table_pane *pane, int x, int width)

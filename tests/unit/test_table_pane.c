@@ -73,6 +73,14 @@ static void a_pane_draws_the_rows_that_are_seen(void **state)
 		     "▲ └ db-1         10\n"
 		     "  problems only · 6 hidden\n"
 		     "\n");
+	/* Rows that would fill the pane leave a line for the note. */
+	const int width = s.width;
+	surface_done(&s);
+	surface_init(&s, width, 3, false);
+	assert_drawn(&pane, &s,
+		     "  NAME↓        SIZE        1/2\n"
+		     "> db              7\n"
+		     "  problems only · 6 hidden\n");
 	table_pane_done(&pane);
 	surface_done(&s);
 }
