@@ -25,11 +25,22 @@ static int day_compare_trends(const void *left, const void *right)
 	return strcmp(*(const char *const *)left, *(const char *const *)right);
 }
 
+/* An empty list is NULL, which qsort() does not accept. */
+static void day_sort_list(void *items, size_t count, size_t size,
+			  int (*compare)(const void *, const void *))
+{
+	if (count > 0)
+		qsort(items, count, size, compare);
+}
+
 void day_sort(struct day *day)
 {
-	qsort(day->entities, day->entity_count, sizeof(*day->entities), day_compare_entities);
-	qsort(day->trends.items, day->trends.count, sizeof(struct day_trend), day_compare_trends);
-	qsort(day->recent.items, day->recent.count, sizeof(struct day_trend), day_compare_trends);
+	day_sort_list(day->entities, day->entity_count, sizeof(*day->entities),
+		      day_compare_entities);
+	day_sort_list(day->trends.items, day->trends.count, sizeof(struct day_trend),
+		      day_compare_trends);
+	day_sort_list(day->recent.items, day->recent.count, sizeof(struct day_trend),
+		      day_compare_trends);
 }
 
 const struct day_entity *day_find(const struct day *day, const char *kind, const char *name)
