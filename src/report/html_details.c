@@ -223,22 +223,23 @@ void html_details_of_service(FILE *out, const struct world_cluster *wc, const ch
 			     int64_t now_ms)
 {
 	const struct cluster *c = world_joined(wc);
-	struct html_entity entity = { .kind = HTML_SERVICE,
-				      .table = &services_table,
-				      .word = "service" };
-	/* As on its tile, the HAProxy with the worst state decides. */
-	for (size_t i = 0; c != NULL && i < c->service_count; i++) {
-		if (strcmp(c->services[i].name, service) != 0 ||
-		    (entity.name != NULL &&
-		     services_table.mark(wc, i) <= services_table.mark(wc, entity.row)))
-			continue;
-		entity.name = service;
-		entity.row = i;
-	}
-	if (entity.name == NULL) {
+	const struct cluster_service *first =
+		c == NULL ? NULL : FIND_BY(c->services, c->service_count, name, service);
+	if (first == NULL) {
 		html_between(out, "<p>No HAProxy is reporting a backend named ", service,
 			     ".</p>\n");
 		return;
+	}
+	struct html_entity entity = { .kind = HTML_SERVICE,
+				      .table = &services_table,
+				      .word = "service",
+				      .name = service,
+				      .row = (size_t)(first - c->services) };
+	/* As on its tile, the HAProxy with the worst state decides, whatever it calls the service. */
+	for (size_t i = 0; i < c->service_count; i++) {
+		if (strcmp(c->services[i].shared_name, first->shared_name) == 0 &&
+		    services_table.mark(wc, i) > services_table.mark(wc, entity.row))
+			entity.row = i;
 	}
 	fputs("<section>", out);
 	html_details_put(out, &(struct html_links){ .served = true, .cluster = c }, wc, &entity,

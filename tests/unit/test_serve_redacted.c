@@ -165,11 +165,42 @@ static void a_stranger_sees_a_shared_acknowledgment_without_its_reason(void **st
 	scene_done(&w);
 }
 
+static void a_service_page_is_redacted_and_keeps_its_cluster_read(void **state)
+{
+	struct scene w;
+	scene_failing(&w);
+	taint(&w);
+	assert_true(w.cluster->service_count > 0);
+	bool shows_private[2] = { false, false };
+	for (size_t i = 0; i < 2 * w.cluster->service_count; i++) {
+		const bool is_for_strangers = i % 2;
+		struct pages *pages = pages_new(&(struct pages_options){
+			.look = look, .user = &w, .is_for_strangers = is_for_strangers });
+		const struct server_query query = { .path = "/cluster/openstack",
+						    .details = w.cluster->services[i / 2].name,
+						    .incident = "",
+						    .accept = "" };
+		unsigned status = 200;
+		pages_open(pages);
+		assert_false(pages_is_read(pages, 0));
+		const struct body *page = pages_find(pages, &query, &status);
+		assert_int_equal(status, 200);
+		assert_true(pages_is_read(pages, 0));
+		shows_private[is_for_strangers] |=
+			memmem(page->data, page->len, PRIVATE, strlen(PRIVATE)) != NULL;
+		pages_free(pages);
+	}
+	assert_true(shows_private[false]);
+	assert_false(shows_private[true]);
+	scene_done(&w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_stranger_gets_the_status_without_private_text),
 		cmocka_unit_test(a_stranger_sees_a_shared_acknowledgment_without_its_reason),
+		cmocka_unit_test(a_service_page_is_redacted_and_keeps_its_cluster_read),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -400,6 +400,9 @@ static struct body *pages_service_page(struct pages *pages, const struct kind *k
 {
 	const struct subject_of_page of = { .cluster = cluster, .service = service };
 	struct bytes key = { 0 };
+	/* It needs the cluster's counters, too. */
+	if (kind->write_one != NULL)
+		pages->of_clusters[cluster].asked_ms = clock_mono_ms();
 	bytes_printf(&key, "/%zu/%s", cluster, service);
 	struct body *page = pages_get_selection(pages, kind, key.data, &of, status);
 	bytes_done(&key);
