@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/slice.h"
 #include "base/text.h"
+#include "base/vec.h"
 #include "model/action_phrase.h"
 #include "model/note_field.h"
 
@@ -228,9 +229,10 @@ static struct action_verb_forms action_note_phrase(const struct action_note *not
 						   struct arena *arena, const char **object)
 {
 	*object = note->object;
-	const enum action_verb verb = note->verb != ACTION_OTHER
-					      ? note->verb
-					      : action_phrase_find(note->command, arena, object);
+	const enum action_verb verb =
+		note->verb != ACTION_OTHER
+			? note->verb
+			: action_phrase_find(note->command, &(struct vec){ 0 }, arena, object);
 	if (verb == ACTION_OTHER) {
 		*object = arena_printf(arena, "\"%s\"", note->command);
 		return (struct action_verb_forms){ "run", "running", "ran" };

@@ -11,23 +11,24 @@
 #include "base/attr.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "base/vec.h"
 
 #define ARGUMENTS_MAX 3
 
-/* A row fits if the command has just the arguments that its object uses. A note has no value that
- * could be a secret. */
+/* A row fits if the command has just the arguments that its object uses, and "@" stands for a known
+ * node. A note has no value that could be a secret. */
 static const struct {
 	const char *command;
 	enum action_verb verb;
 	const char *object;
 } phrases[] = {
 	{ "ban", ACTION_BAN, "$1 from its node" },
-	{ "ban", ACTION_BAN, "$1 from $2" },
+	{ "ban", ACTION_BAN, "$1 from @2" },
 	{ "cleanup", ACTION_CLEAN_UP, "all resources" },
 	{ "cleanup", ACTION_CLEAN_UP, "$1" },
-	{ "cleanup", ACTION_CLEAN_UP, "$1 on $2" },
+	{ "cleanup", ACTION_CLEAN_UP, "$1 on @2" },
 	{ "clear", ACTION_CLEAR, "the move and ban constraints of $1" },
-	{ "clear", ACTION_CLEAR, "the move and ban constraints of $1 on $2" },
+	{ "clear", ACTION_CLEAR, "the move and ban constraints of $1 on @2" },
 	{ "confirm-fenced", ACTION_CONFIRM, "that $1 is off" },
 	{ "delete-attribute", ACTION_DELETE, "$2 of $1" },
 	{ "delete-constraint", ACTION_DELETE, "constraint $1" },
@@ -38,7 +39,7 @@ static const struct {
 	{ "delete-property", ACTION_DELETE, "the property $1" },
 	{ "evacuate", ACTION_EVACUATE, "$1" },
 	{ "fail-count reset", ACTION_RESET, "the fail count of $1" },
-	{ "fail-count reset", ACTION_RESET, "the fail count of $1 on $2" },
+	{ "fail-count reset", ACTION_RESET, "the fail count of $1 on @2" },
 	{ "fence", ACTION_FENCE, "$1" },
 	{ "fencing off", ACTION_DISABLE, "fencing" },
 	{ "fencing on", ACTION_ENABLE, "fencing" },
@@ -53,7 +54,7 @@ static const struct {
 	{ "maintenance-mode on", ACTION_PUT, "the cluster in maintenance mode" },
 	{ "manage", ACTION_SET, "$1 to managed" },
 	{ "move", ACTION_MOVE, "$1 away from its node" },
-	{ "move", ACTION_MOVE, "$1 to $2" },
+	{ "move", ACTION_MOVE, "$1 to @2" },
 	{ "node-cleanup", ACTION_CLEAN_UP, "all failures on $1" },
 	{ "node-maintenance off", ACTION_TAKE, "$1 out of maintenance" },
 	{ "node-maintenance on", ACTION_PUT, "$1 in maintenance" },
@@ -61,7 +62,7 @@ static const struct {
 	{ "pacemaker-stop", ACTION_STOP, "Pacemaker on $1" },
 	{ "refresh", ACTION_REFRESH, "all resources" },
 	{ "refresh", ACTION_REFRESH, "$1" },
-	{ "refresh", ACTION_REFRESH, "$1 on $2" },
+	{ "refresh", ACTION_REFRESH, "$1 on @2" },
 	{ "resource-maintenance off", ACTION_TAKE, "$1 out of maintenance" },
 	{ "resource-maintenance on", ACTION_PUT, "$1 in maintenance" },
 	{ "restart", ACTION_RESTART, "$1" },
@@ -96,16 +97,21 @@ static const struct {
 	{ "unstandby", ACTION_TAKE, "$1 out of standby" },
 };
 
-/* `rest` has a blank before each argument. NULL if their number differs. */
-static const char *action_phrase_fill(const char *pattern, char *rest, struct arena *arena)
+/* `rest` has a blank before each argument. NULL if they do not fit. */
+static const char *action_phrase_fill(const char *pattern, char *rest, const struct vec *nodes,
+				      struct arena *arena)
 {
 	const char *arguments[ARGUMENTS_MAX + 1] = { strsep(&rest, " ") };
 	size_t left = 0;
 	while (rest != NULL && left < ARGUMENTS_MAX && !text_has_prefix(rest, "--"))
 		arguments[++left] = strsep(&rest, " ");
 	struct bytes object = { 0 };
+	const char *node = strchr(pattern, '@');
+	if (node != NULL &&
+	    !text_is_among(nodes->items, nodes->count, text_or(arguments[node[1] - '0'], "")))
+		return NULL;
 	for (const char *at = pattern; *at != '\0'; at++) {
-		if (*at != '$') {
+		if (*at != '$' && at != node) {
 			bytes_append(&object, at, 1);
 			continue;
 		}
@@ -117,13 +123,14 @@ static const char *action_phrase_fill(const char *pattern, char *rest, struct ar
 	return arguments[0][0] == '\0' && left == 0 && is_whole ? text : NULL;
 }
 
-enum action_verb action_phrase_find(const char *command, struct arena *arena, const char **object)
+enum action_verb action_phrase_find(const char *command, const struct vec *nodes,
+				    struct arena *arena, const char **object)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(phrases); i++) {
 		if (!text_has_prefix(command, phrases[i].command))
 			continue;
 		char *rest = arena_strdup(arena, command + strlen(phrases[i].command));
-		*object = action_phrase_fill(phrases[i].object, rest, arena);
+		*object = action_phrase_fill(phrases[i].object, rest, nodes, arena);
 		if (*object != NULL)
 			return phrases[i].verb;
 	}

@@ -87,6 +87,12 @@ class Events(Told):
         self.assertEqual((event["kind"], event["time"][11:19], event["node"]), ("action", "12:01:00", "mars"))
         self.assertEqual(event["text"], 'ada put venus in standby: web was interrupted for 3.8 s, 4.0 s expected')
 
+    def test_an_audit_log_tells_a_node_from_a_second_resource(self):
+        self.put("pe-input-9.bz2", cib(10))
+        line = '2026-03-02T12:0{}:00Z user="ada" cluster="local" command="cleanup shop {}" outcome="done"\n'
+        self.put("mars/holter-audit.log", line.format(1, "venus") + line.format(2, "mail"))
+        self.assertEqual([event["text"] for event in self.events()], ["ada cleaned up shop on venus", 'ada ran "cleanup shop mail"'])
+
     def test_a_start_that_took_the_place_of_a_stop(self):
         """A restart leaves its start alone; a reload is written down as a start, too, and only digests tell it."""
         self.put("pe-input-1.bz2", cib(10, nodes=[("mars", "true", operation("shop", "start", 5, 7))]))

@@ -112,11 +112,12 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 	note.verb = ACTION_OTHER;
 	note.object = "move web to n2";
 	note = reread(&note, arena);
-	assert_string_equal(action_note_past(&note, arena), "oper moved web to n2");
+	/* Without the cluster's nodes, n2 could be a second resource. */
+	assert_string_equal(action_note_past(&note, arena), "oper ran \"move web n2\"");
 	static const char *const logged[][2] = {
 		{ "standby n1", "oper put n1 in standby" },
 		{ "node-maintenance off n1", "oper took n1 out of maintenance" },
-		{ "ban web n1 --lifetime=2h", "oper banned web from n1" },
+		{ "ban web --lifetime=2h", "oper banned web from its node" },
 		{ "set-meta web priority 5", "oper set priority of web to 5" },
 		{ "set-parameter db password", "oper set password of db" },
 		{ "fencing-cleanup", "oper cleaned up the fencing history" },
@@ -124,6 +125,7 @@ static void only_a_typed_verb_changes_its_tense(void **state)
 		/* It does not guess which word is what. */
 		{ "server-weight lb1 web/n1 50", "oper ran \"server-weight lb1 web/n1 50\"" },
 		{ "set-meta web description a b", "oper ran \"set-meta web description a b\"" },
+		{ "cleanup web db", "oper ran \"cleanup web db\"" },
 		{ "stop", "oper ran \"stop\"" },
 		{ "stopped web", "oper ran \"stopped web\"" },
 	};

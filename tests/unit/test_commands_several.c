@@ -112,6 +112,17 @@ static void several_things_make_one_plan(void **state)
 	assert_string_equal(plan_step(plan, 1)->argv[2], "--resource=mail");
 	plan_free(plan);
 
+	/* A summary says of all only what holds for each. */
+	input.command = command_find("ban", &err);
+	input.target_count = 2;
+	plan = command_plan(&input, &err);
+	assert_string_equal(plan->summary, "ban batch and 1 more from node2");
+	plan_free(plan);
+	input.target_count = 3;
+	plan = command_plan(&input, &err);
+	assert_string_equal(plan->summary, "ban batch from node2 and 2 more");
+	plan_free(plan);
+
 	/* Instances of one clone are that clone. */
 	input.command = command_find("restart", &err);
 	input.targets =

@@ -11,6 +11,7 @@
 #include "actions/commands/list.h"
 #include "actions/commands/lookup.h"
 #include "base/mem.h"
+#include "base/slice.h"
 #include "base/text.h"
 
 /* The most names that a mistyped one is compared with. */
@@ -251,6 +252,15 @@ static bool check_several(const struct command *command, struct error *err)
 	       error_set(err, "%s accepts only one target", command->name);
 }
 
+/* What follows the target in a plan's object, like " in standby"; "" unless that begins with it. */
+static const char *command_object_tail(const struct plan *plan)
+{
+	const size_t len = strlen(plan->target);
+	return text_has_prefix(plan->object, plan->target) && plan->object[len] == ' '
+		       ? plan->object + len
+		       : "";
+}
+
 /* One plan for several targets: what is planned for one of them joins what is there. */
 static bool plan_targets(const struct command_input *input, struct plan *plan, struct error *err)
 {
@@ -262,6 +272,7 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		return false;
 	enum risk risk = RISK_LOW;
 	size_t done = 0;
+	const char *tail = ""; /* that the objects of all targets have */
 	for (size_t i = 0; i < input->target_count; i++) {
 		struct command_input one = *input;
 		size_t steps = plan->steps.count;
@@ -277,6 +288,10 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		/* Of what was interrupted a part is done. */
 		if (!planned && input->earlier_count == 0)
 			return false;
+		if (planned && done == 0)
+			tail = command_object_tail(plan);
+		else if (planned && !slice_ends(slice_of(plan->object), tail))
+			tail = "";
 		/* The name of the first is typed for all. */
 		if (!planned || done > 0) {
 			plan->target = earlier_target;
@@ -298,11 +313,10 @@ static bool plan_targets(const struct command_input *input, struct plan *plan, s
 		return false;
 	plan->risk = risk;
 	/* "put n1 and 2 more in standby" */
-	const char *object = plan->object;
-	const size_t first = strlen(text_has_prefix(object, plan->target) ? plan->target : object);
 	if (done > 1)
-		plan_summarize(plan, plan->verb, "%.*s and %zu more%s", (int)first, object,
-			       done - 1, object + first);
+		plan_summarize(plan, plan->verb, "%.*s and %zu more%s",
+			       (int)(strlen(plan->object) - strlen(tail)), plan->object, done - 1,
+			       tail);
 	return true;
 }
 

@@ -32,6 +32,7 @@
 #include "history/timeline/state_read.h"
 #include "history/timeline/steps.h"
 #include "model/action_note.h"
+#include "model/action_phrase.h"
 #include "model/source_title.h"
 
 /* A recorder reads each source at least this often (interval_ms of the collectors). */
@@ -320,12 +321,14 @@ static void timeline_read_actions(struct timeline_maker *m, uint32_t at, const s
 		event->author = action->user;
 		const char *outcome = text_or(action->outcome, action_note_audit_word(NOTE_OPEN));
 		const enum note_outcome known = action_note_parse_audit(outcome);
-		const struct action_note note = {
+		struct action_note note = {
 			.user = action->user,
 			.command = action->command,
 			.reason = "",
 			.outcome = known == NOTE_OUTCOME_COUNT ? NOTE_OPEN : known,
 		};
+		note.verb = action_phrase_find(action->command, &m->reported.node_names, arena,
+					       &note.object);
 		event->text = arena_printf(arena, "%s%s", action_note_summary(&note, arena),
 					   outcome + strcspn(outcome, ":;"));
 	}
