@@ -4,6 +4,7 @@
 /* Plots a service's requests, errors and latency on its page and in an incident's summary. */
 
 #include "base/arena.h"
+#include "base/map.h"
 #include "diagnosis/changes/events.h"
 #include "model/live_incident.h"
 #include "report/tables/list.h"
@@ -56,12 +57,14 @@ void details_trend_of_event(struct details *d, const struct subject *subject)
 	/* Without a duration, it may still go on: its first minute stands for it. */
 	const int64_t lasted_ms = event->lasted_ms > 0 ? event->lasted_ms : CLOCK_MINUTE_MS;
 	const struct tile_set services = tile_services(d->wc, d->now_ms, d->arena);
+	struct map down = { 0 };
+	service_trend_find_down(&down, d->wc, event->wall_ms, event->wall_ms + lasted_ms,
+				d->now_ms);
 	for (size_t i = 0, count = 0; i < services.count && count < PLOTS_MOST; i++) {
-		struct trend during = { event->wall_ms, lasted_ms, .count = 1 };
-		service_trend_mark_outages(&during, d->wc, services.items[i].name, d->now_ms);
-		if (during.buckets[0].mark == TREND_UNMARKED)
+		if (map_get(&down, services.items[i].name) == MAP_NONE)
 			continue;
 		details_trend_since(d, services.items[i].name, event->wall_ms);
 		count++;
 	}
+	map_done(&down);
 }

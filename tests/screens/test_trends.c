@@ -5,12 +5,14 @@
 
 #include "base/arena.h"
 #include "base/attr.h"
+#include "base/map.h"
 #include "console/wall/board.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "diagnosis/changes/runs.h"
 #include "model/day.h"
 #include "model/join/join.h"
+#include "model/live_incident.h"
 #include "report/tables/service_trend.h"
 #include "support/builder.h"
 #include "support/shown.h"
@@ -208,6 +210,35 @@ static void a_down_row_has_no_values_from_before_its_outage(void **state)
 	assert_true(find_current_rate(f) < 0);
 }
 
+static void the_services_that_were_down_in_a_span_are_found(void **state)
+{
+	struct shown *f = *state;
+	watch_balancer(f, 145, 36);
+	add_day(f, (struct day_span){ 1000, 2000, DAY_DOWN, "" }, 0);
+	struct service_cost costs[] = {
+		{ .service = "db", .down_from_ms = 1500, .down_to_ms = 3000 }, { .service = "slow" }
+	};
+	struct world_cluster wc = f->w.wc;
+	struct live_incidents all = { .unclaimed = costs, .unclaimed_count = ARRAY_SIZE(costs) };
+	wc.problems = &(struct problems){ .incidents = &all };
+	static const struct {
+		int64_t from_ms, to_ms;
+		bool web, db;
+	} spans[] = { { 0, 1000, false, false },
+		      { 0, 1500, true, false },
+		      { 1999, 2500, true, true },
+		      { 2000, 2500, false, true },
+		      { 3000, 4000, false, false } };
+	for (size_t i = 0; i < ARRAY_SIZE(spans); i++) {
+		struct map down = { 0 };
+		service_trend_find_down(&down, &wc, spans[i].from_ms, spans[i].to_ms, 5000);
+		assert_int_equal(map_get(&down, "web") != MAP_NONE, spans[i].web);
+		assert_int_equal(map_get(&down, "db") != MAP_NONE, spans[i].db);
+		assert_int_equal(down.used, spans[i].web + spans[i].db);
+		map_done(&down);
+	}
+}
+
 static void a_past_moment_has_only_the_trends_that_were_recorded(void **state)
 {
 	struct shown *f = *state;
@@ -297,6 +328,7 @@ int main(void)
 		CASE(stale_data_has_no_current_value),
 		CASE(errors_are_red_once_half_of_the_requests_fail),
 		CASE(a_down_row_has_no_values_from_before_its_outage),
+		CASE(the_services_that_were_down_in_a_span_are_found),
 		CASE(a_past_moment_has_only_the_trends_that_were_recorded),
 		CASE(a_healthy_headline_has_the_lowest_availability_of_today),
 		CASE(without_haproxy_a_row_shows_where_it_ran),

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/map.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
 #include "model/day.h"
@@ -41,6 +42,49 @@ void service_trend_mark_outages(struct trend *trend, const struct world_cluster 
 					 service, TREND_DOWN, now_ms);
 	service_trend_mark_costs(trend, all->unclaimed, all->unclaimed_count, service,
 				 TREND_PLANNED, now_ms);
+}
+
+static bool service_trend_overlaps(const struct day_span *span, int64_t from_ms, int64_t to_ms)
+{
+	return from_ms < span->to_ms && MAX(to_ms - 1, from_ms) >= span->from_ms;
+}
+
+static void service_trend_find_costs(struct map *down, const struct day_span *during,
+				     const struct service_cost *costs, size_t count, int64_t now_ms)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (costs[i].down_from_ms > 0 &&
+		    service_trend_overlaps(during, costs[i].down_from_ms,
+					   MIN(costs[i].down_to_ms, now_ms)))
+			map_add(down, costs[i].service, 0);
+	}
+}
+
+static bool service_trend_was_down(const struct day_entity *entity, const struct day_span *during)
+{
+	for (size_t i = 0; i < entity->spans.count; i++) {
+		const struct day_span *span = &entity->spans.items[i];
+		if (span->state != DAY_UNKNOWN &&
+		    service_trend_overlaps(during, span->from_ms, span->to_ms))
+			return true;
+	}
+	return false;
+}
+
+void service_trend_find_down(struct map *down, const struct world_cluster *wc, int64_t from_ms,
+			     int64_t to_ms, int64_t now_ms)
+{
+	const struct live_incidents *all = live_incident_list(wc->problems);
+	const struct day_span during = { .from_ms = from_ms, .to_ms = to_ms };
+	for (size_t i = 0; wc->day != NULL && i < wc->day->entity_count; i++) {
+		const struct day_entity *entity = &wc->day->entities[i];
+		if (strcmp(entity->kind, "service") == 0 && service_trend_was_down(entity, &during))
+			map_add(down, entity->name, 0);
+	}
+	for (size_t i = 0; i < all->count; i++)
+		service_trend_find_costs(down, &during, all->items[i].costs,
+					 all->items[i].cost_count, now_ms);
+	service_trend_find_costs(down, &during, all->unclaimed, all->unclaimed_count, now_ms);
 }
 
 /* The recording has what this process has not seen. `own` and `recorded` may be NULL. */
