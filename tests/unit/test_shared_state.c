@@ -293,6 +293,16 @@ static void an_ack_lasts_while_its_incident_improves(void **state)
 	assert_int_equal(followed_cover(), SHARED_COVERS_NOT);
 }
 
+static void an_ack_does_not_pass_to_another_node(void **state)
+{
+	services_hit = 1;
+	SEE(5, on_node(PROBLEM_NODE_OFFLINE, "ctl2"));
+	acknowledge("node-offline", "ctl2", HOUR_MS);
+	assert_int_equal(followed_cover(), SHARED_COVERS);
+	SEE(20, on_node(PROBLEM_NODE_OFFLINE, "ctl3"));
+	assert_int_equal(followed_cover(), SHARED_COVERS_NOT);
+}
+
 static void an_ack_covers_no_further_service(void **state)
 {
 	services_hit = 1;
@@ -350,6 +360,7 @@ int main(void)
 		TEST(an_ack_covers_nothing_worse),
 		TEST(an_ack_that_was_outgrown_does_not_come_back),
 		TEST(an_ack_lasts_while_its_incident_improves),
+		TEST(an_ack_does_not_pass_to_another_node),
 		TEST(an_ack_covers_no_further_service),
 		TEST(an_ack_covers_no_further_node),
 		TEST(an_ack_expires_can_be_removed_and_is_never_ahead),
