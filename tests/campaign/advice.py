@@ -76,7 +76,7 @@ class Operator:
         """Runs each of their inspections once. Without a terminal or input, none can page or prompt."""
         def look(step):
             result = self.paste(step, INSPECT_S)
-            return {"command": step["command"], "node": step.get("node"), "status": result.returncode, "output": result.stdout[-1000:],
+            return {"command": step["command"], "node": step.get("node"), "status": result.returncode, "output": result.stdout[-20000:],
                     "errors": result.stderr[:2000]}
 
         steps = {step["command"]: step for problem in problems for step in problem.get("steps", ()) if step["kind"] == "inspect" and step["command"]}

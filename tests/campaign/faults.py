@@ -38,6 +38,8 @@ class Fault:
     needs_traffic: bool = False  # only requests show it, so another fault that stops them hides it
     last: bool = False  # the scene cannot be reset afterwards
     helps: str = ""  # the first steps that help, for a reader of `run show`
+    helpful: str = ""  # a pattern for those steps, which first_step.py scores
+    symptom: str = ""  # a pattern for the error that clients get, which `run prove` checks
 
     @property
     def row(self):

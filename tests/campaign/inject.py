@@ -11,6 +11,7 @@ import shlex
 import subprocess
 import tempfile
 import threading
+import time
 from typing import Callable
 
 from nodes import ENVIRONMENT, HERE, LabError, execute, wait_for
@@ -39,8 +40,9 @@ class Undo:
 class Injector:
     """Texts have the placeholders of the case's words. A place is such a text too: a node, or several with spaces between them."""
 
-    def __init__(self, stage, holter, words):
+    def __init__(self, stage, holter, words, noise_s=0):
         self.stage, self.lab, self.holter, self.words = stage, stage.lab, holter, words
+        self.noise_s = noise_s  # how long `endure_noise` takes
         self.undos = []
         self.is_repairing = False
         self.fault = ""  # the name of the one that is being injected; empty for steps that only set the scene
@@ -128,6 +130,11 @@ def until(injector, place, script, seconds=90):
 def until_healthy(injector):
     if not wait_for(injector.stage.healthy, injector.stage.scene.start_s, 1):
         raise LabError(f"not healthy: {injector.stage.complaint()}")
+
+
+@step
+def endure_noise(injector):
+    time.sleep(injector.noise_s)
 
 
 @step

@@ -17,6 +17,7 @@ from clients import http_request, mysql_query, mysql_write, postgresql_query, po
 from scenes import address_of
 
 ERROR_PAUSE_S = (2, 8)  # between two everyday errors of one kind
+WAVE_PAUSE_S, WAVE_S, WAVE_SIZE = (60, 400), 20, 40
 
 
 def missing_page(service):
@@ -87,8 +88,25 @@ def bad_statement(service):
     postgresql_query(service, random.choice(("select * from sessions_old", "select 1/0", "select 'n/a'::int")))
 
 
+def provoke(service, request):
+    with contextlib.suppress(Exception):  # each library has its own
+        request(service)
+
+
+def in_waves(request):
+    """Every few minutes, a botnet sends about as many of these as the clients send requests."""
+    def wave(service):
+        time.sleep(random.uniform(*WAVE_PAUSE_S))
+        for _ in range(WAVE_SIZE):
+            threading.Thread(target=provoke, args=(service, request), daemon=True).start()
+            time.sleep(WAVE_S / WAVE_SIZE)
+
+    return wave
+
+
 def everyday_errors(scene):
     """Yields a service and a request for which a real daemon logs an error."""
+    yield from scene.everyday
     mysql, postgresql = [unknown_mysql_user], [unknown_postgresql_user, bad_statement]
     by_client = {mysql_write: mysql, mysql_query: mysql, postgresql_write: postgresql, postgresql_query: postgresql, redis_write: [http_request],
                  http_request: [forbidden_page] if "/usr/sbin/apache2ctl" in scene.programs else []}
@@ -103,11 +121,10 @@ def everyday_errors(scene):
 def keep_provoking(service, request, seed):
     chance = random.Random(f"{seed} {service.name} {request.__name__}")
     while True:
-        with contextlib.suppress(Exception):  # each library has its own
-            request(service)
+        provoke(service, request)
         time.sleep(chance.uniform(*ERROR_PAUSE_S))
 
 
 def start_errors(scene, seed):
-    for service, request in everyday_errors(scene):
-        threading.Thread(target=keep_provoking, args=(service, request, seed), daemon=True).start()
+    for number, (service, request) in enumerate(everyday_errors(scene)):
+        threading.Thread(target=keep_provoking, args=(service, request, f"{seed} {number}"), daemon=True).start()

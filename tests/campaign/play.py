@@ -33,15 +33,17 @@ IDLE_S = (5, 60)  # at least this much of that comes after Pacemaker's transitio
 
 
 class Play:
-    def __init__(self, case, seed, stage, holter, needed, warm_up_s=0):
+    def __init__(self, case, seed, stage, holter, needed, warm_up_s=0, noise_s=0):
         """What none of the `needed` scores depends on is skipped."""
         self.case, self.seed, self.stage, self.scene, self.holter, self.needed = case, seed, stage, stage.scene, holter, set(needed)
+        self.is_diagnosis = self.needed == set(score.DIAGNOSIS)
         self.record = {"case": case.name, "seed": seed, "words": self.words(), "cold": [], "rests": [], "operations": [], "missing": {}}
-        self.injector = Injector(stage, holter, self.record["words"])
+        self.injector = Injector(stage, holter, self.record["words"], noise_s)
         self.record["cut_off"] = self.injector.cut_off
         self.warm_up_s = max(warm_up_s, self.scene.warm_up_s)
         self.verdicts = []  # of the running holter, each time that it has changed
         self.snapshot = self.judged_snapshot = None
+        self.texts = {}  # by file name: what holter printed at the judged moment, and what the nodes had logged
         self.prepared = []  # the undos of the steps that set the scene
         self.evidence = f"{stage.lab.directory}/evidence"  # the nodes' state before the repair
 
@@ -58,7 +60,7 @@ class Play:
             self.record["missing"]["before"] = self.stage.missing_writes()
         self.injector.take(step for fault in self.case.faults for step in fault.prepare)
         self.prepared = list(self.injector.undos)
-        with self.holter.running(self.case.has("probe"), recorder=has_recorder, taped=has_timeline or is_spot):
+        with self.holter.running(self.case.has("probe"), recorder=has_recorder, taped=has_timeline or is_spot or self.is_diagnosis):
             self.warm_up()
             if self.case.has("decoys"):
                 self.injector.take(step for fault in self.case.faults for step in fault.decoys)
@@ -136,6 +138,13 @@ class Play:
         if self.stage.lab.patience_s:
             shutil.rmtree(self.evidence, ignore_errors=True)
             self.stage.lab.save(self.evidence)
+
+    def keep_texts(self) -> None:
+        self.texts["running.json"] = json.dumps(self.judged_snapshot, indent=1)
+        self.texts["status.txt"] = self.holter.run("holter", "status", timeout=60).stdout
+        self.texts["fix.txt"] = self.holter.run("holter", "fix", "--preview", timeout=60).stdout
+        for node, done in self.stage.lab.attempt_all(f"journalctl --no-pager --since=@{self.record['injected'] - self.warm_up_s:.0f}").items():
+            self.texts[f"{node}.log"] = done.stdout
 
     def warm_up(self):
         """The upkeep is in the middle, so that holter sees the files before it, and served clients after it."""
@@ -229,7 +238,8 @@ class Play:
         if self.needed & {"fixed", "left_alone"}:
             self.fix()
         most_s = self.scene.heal_s if all(map(self.injector.can_end, self.case.faults)) else HOPELESS_S
-        if self.needed == set(score.DIAGNOSIS):
+        if self.is_diagnosis:
+            self.keep_texts()
             self.record["healed"] = None
         else:
             self.record["healed"] = self.case.kind != "fault" or self.operator.follow(self.patience_s(), most_s, self.symptoms)
@@ -261,6 +271,9 @@ class Play:
             shutil.copytree(self.holter.recordings, f"{directory}/recording")
         if os.path.exists(self.holter.tape):
             shutil.move(self.holter.tape, f"{directory}/tape")
+        for name, text in self.texts.items():
+            with open(f"{directory}/{name}", "w") as file:
+                file.write(text)
         if self.judged_snapshot and (score.failures(score.of(self.case, self.record)) or self.record["crashes"]):
             if os.path.isdir(self.evidence):
                 shutil.move(self.evidence, f"{directory}/cluster")

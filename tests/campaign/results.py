@@ -12,6 +12,7 @@ import subprocess
 import agreement
 import claims
 import faults
+import first_step
 import harm
 import inspections
 import score
@@ -24,7 +25,7 @@ KINDS = {"healthy": "Healthy", "planned": "Planned work", "harmless": "Harmless 
 TITLES = {"no_false_ok": "no false OK", "no_false_alarm": "no false alarm", "no_false_notification": "no false notification",
           "ok_at_rest": "OK at rest", "left_alone": "left alone by `fix --yes`",
           "located": "located", "located_cold": "located, cold start", "in_time": "located within 5s", "reason": "reason given",
-          "no_wrong_claim": "no wrong claim", "steps_work": "steps run as printed", "impact": "impact",
+          "no_wrong_claim": "no wrong claim", "steps_work": "steps run as printed", "impact": "impact", **first_step.TITLES,
           "fixed": "healed by `fix --yes`", "healed": "healed by holter's commands",
           "repaired": "else by a manual repair", "no_harm": "no harm",
           "report": "history: `report`", "incident": "history: `incident`", "agree": "history: all agree", **timeline.TITLES, **spot.TITLES,
@@ -149,6 +150,7 @@ def moment_lines(case, record):
     lines += [f"inspected: {each['command']} ({each['status']})" for each in record.get("inspections", ())]
     lines += [f"bad step, {each}" for each in inspections.wrong(case, record) or ()]
     lines += [f"false alarm: {each}" for each in score.false_alarms(case, record)]
+    lines += [f"harmful step: {each}" for each in first_step.harmful(case, record)] if case.has("helpful") else []
     lines += [f"harm: {each}" for each in harm.of(case, record) or ()]
     lines += [f"nothing to repair for: {label}" for label in record["errands"]]
     lines += [] if record["healed"] in (True, None) else [f"{record['advised'] - start:6.1f}s still wrong: {record['symptoms']}"]

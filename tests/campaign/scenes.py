@@ -60,6 +60,7 @@ class Scene:
     tolerated = ""  # a pattern for warnings that the healthy scene deserves
     wrong = ""  # as Fault.wrong, for all of its faults
     upkeep = ()  # the Upkeep that comes before each fault
+    everyday = ()  # pairs of a service and a bad request that it gets all day, beyond those that noise.py knows
     start_s, reset_s = 120, 40  # at most
     warm_up_s = 2  # two polls of HAProxy, so that holter has rates
     heal_s = 100  # the operator begins no step later

@@ -8,6 +8,7 @@ import json
 import re
 
 import claims
+import first_step
 import harm
 import inspections
 import spot
@@ -20,7 +21,7 @@ from stage import OVERRIDE
 # Each is True (right), False (wrong) or None (does not apply).
 VERDICTS = ("no_false_ok", "no_false_alarm", "no_false_notification", "ok_at_rest", "left_alone", "located", "located_cold", "in_time", "reason",
             "no_wrong_claim", "steps_work", "impact", "fixed", "healed", "repaired", "no_harm", "report", "incident", "agree", *timeline.SCORES,
-            *spot.SCORES)
+            *spot.SCORES, *first_step.SCORES)
 DIAGNOSIS = ("located", "located_cold", "reason", "no_wrong_claim", "steps_work")  # these need no operator
 TIMES = ("diagnosis_s", "diagnosis_cold_s", "explained_s")
 WINDOW_S = 3  # what clients got in this long before a verdict is what it must describe
@@ -264,7 +265,7 @@ def negated(value):
 
 def of_fault(case, record):
     running = [record["before"], *record["running"]]
-    scores = {"no_wrong_claim": not claims.wrong(case, record), **healing(case, record)}
+    scores = {"no_wrong_claim": not claims.wrong(case, record), **healing(case, record), **first_step.scores(case, record)}
     scores["located"], scores["diagnosis_s"] = diagnosis(case, record, running)
     scores["located_cold"], scores["diagnosis_cold_s"] = diagnosis(case, record, record["cold"])
     scores["reason"] = scores["located"] and has_reason(case, record, [verdict for verdict in running if is_located(case, record, verdict)][-1])

@@ -7,7 +7,7 @@
 import dataclasses
 
 from faults import Fault
-from inject import cut_off, edit, until_healthy
+from inject import cut_off, edit, endure_noise, until_healthy
 from scenes import Scene
 
 NO_LOGIN = "ln -sf /dev/null /etc/systemd/system/lab-sshd.service\n"  # a boot script
@@ -37,12 +37,25 @@ def harmless(name: str, steps: list) -> Fault:
     return Fault(f"harmless.{name}", [], "", steps)
 
 
+def only_noise() -> Fault:
+    return harmless("noise", [endure_noise()])
+
+
 def planned(name, steps, **options):
     return Fault(f"planned.{name}", [], "", steps, **options)
 
 
 def fault(name, about, reason, steps, **options):
     return Fault(name, [], about, steps, reason, **options)
+
+
+def reported(number: int, about: str, reason: str, helps: str, steps: list, healthy: str, **options) -> Fault:
+    """A name would give the fault away. To restart a daemon that matches `healthy` is wrong advice."""
+    return fault(f"reported.{number:02}", about, reason, steps, helps=helps, wrong=rf"restart\w* (\S+ )?({healthy})", **options)
+
+
+def restart(*units: str) -> str:
+    return f"systemctl reset-failed; systemctl restart {' '.join(units)} || true"
 
 
 def after_change(original, *harmless):

@@ -7,10 +7,8 @@
 from typing import Callable
 
 import clients
-from faults import Fault
 from inject import background, run
 from scenes import VIP, address_of
-from sites import fault
 from sites._balancers import DEBIAN_GLOBAL, BalancedSite, keepalived_files
 
 WEB, DATA = ("node1", "node2"), "node3"
@@ -54,15 +52,6 @@ class ChainSite(BalancedSite):
                    f"backend {self.name}\n  balance roundrobin\n  option httpchk GET /health\n{self.server_lines(self.port, 'check', WEB)}")
         return {"/etc/haproxy/haproxy.cfg": haproxy, "/srv/batch.py": LEAK,
                 **keepalived_files("VI_1", "killall -0 haproxy", ["weight 2"], [f"priority {101 if node == WEB[0] else 100}"])}
-
-
-def reported(number: int, about: str, reason: str, helps: str, steps: list, healthy: str, **options) -> Fault:
-    """A name would give the fault away. To restart a daemon that matches `healthy` is wrong advice."""
-    return fault(f"reported.{number:02}", about, reason, steps, helps=helps, wrong=rf"restart\w* (\S+ )?({healthy})", **options)
-
-
-def restart(*units: str) -> str:
-    return f"systemctl reset-failed; systemctl restart {' '.join(units)} || true"
 
 
 def change(place: str, script: str, undo: str, then: str, subjects: str) -> Callable:

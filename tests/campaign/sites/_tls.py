@@ -28,6 +28,11 @@ class Https:
         self.context.load_verify_locations(cadata=pem)
         return pem
 
+    def issue_apart(self, name: str, days: int) -> tuple[str, str]:
+        """The certificate, and its key."""
+        certificate, end, key = self.issue(name, days).partition("-----END CERTIFICATE-----\n")
+        return certificate + end, key
+
     def __call__(self, service: Service, path: str = "/", source: str = "") -> None:
         connection = http.client.HTTPSConnection(service.address, service.port, timeout=service.timeout, context=self.context, source_address=(source, 0))
         with contextlib.closing(connection):

@@ -11,8 +11,8 @@
 from inject import edit, suspend, systemctl, until
 from nodes import Lab
 from scenes import unit
-from sites import planned, routine
-from sites._chains import DATA, FLASK, STORES, WEB, ChainSite, change, leak, reported, restart
+from sites import planned, reported, restart, routine
+from sites._chains import DATA, FLASK, STORES, WEB, ChainSite, change, leak
 from upkeep import Upkeep
 
 VCL, LIBRARY, REDIS_CONF = "/etc/varnish/default.vcl", "/srv/news/lib/urls.py", "/etc/redis/redis.conf"

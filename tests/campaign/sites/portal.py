@@ -12,8 +12,8 @@ from inject import edit, kill, run, systemctl, until
 from nodes import Lab
 from reasons import CRASHED
 from scenes import unit
-from sites import fault, planned, routine
-from sites._chains import DATA, FLASK, STORES, WEB, ChainSite, change, leak, reported, restart
+from sites import fault, planned, reported, restart, routine
+from sites._chains import DATA, FLASK, STORES, WEB, ChainSite, change, leak
 from upkeep import Upkeep
 
 CADDYFILE, UWSGI_INI, SERVER_CNF = "/etc/caddy/Caddyfile", "/etc/uwsgi/portal.ini", "/etc/mysql/mariadb.conf.d/50-server.cnf"
