@@ -20,10 +20,12 @@ import card_score  # noqa: E402
 import cases  # noqa: E402
 import causes  # noqa: E402
 import faults  # noqa: E402
+import first_step  # noqa: E402
 import noise  # noqa: E402
 import novel  # noqa: E402
 import results  # noqa: E402
 import score  # noqa: E402
+import sites  # noqa: E402
 import tapes  # noqa: E402
 import timeline  # noqa: E402
 from agenda import Agenda  # noqa: E402
@@ -107,7 +109,7 @@ class Table(unittest.TestCase):
 
     def test_databases_get_everyday_errors_and_the_sample_gets_none(self):
         noisy = {name for name, scene in SCENES.items() if any(noise.everyday_errors(scene))}
-        self.assertLessEqual({"postgresql", *novel.SCENES}, noisy)
+        self.assertLessEqual({"postgresql", "mail", "directory", *novel.SCENES}, noisy)
         self.assertFalse(noisy & {cases.named(name).scene for name in results.read_expected(f"{HERE}/sample")})
 
     def test_only_a_listed_score_that_is_wrong_is_a_regression(self):
@@ -636,6 +638,53 @@ class Spots(unittest.TestCase):
         self.assertEqual(self.scores(RELOAD, {}), {"quiet": True})
         for time in -1, 3:
             self.assertEqual(self.scores(RELOAD, {time: [problem("warning", "any", "web")], 4: []}), {"quiet": False})
+
+
+class FirstSteps(unittest.TestCase):
+    """A made-up fault, so that a reader learns nothing about the sites' own."""
+    LINE = "the pool is corrupt"
+    CASE = cases.Case("units", [sites.reported(1, "web", LINE, "", [], "haproxy", helpful=r"web\.conf")])
+
+    def wrong(self, *steps, evidence=LINE, output="", earlier=(), cold=()):
+        def verdict(steps):
+            steps = [{"kind": kind, "text": text, "command": text if kind == "inspect" else None} for kind, text in steps]
+            return {"problems": [problem("warning", "any", "web", evidence=evidence, steps=steps)] if steps else []}
+
+        record = {"words": {}, "cut_off": [], "before": verdict(()), "running": [verdict(earlier), verdict(steps)], "cold": [verdict(cold)],
+                  "inspections": [{"command": "journalctl", "output": output}]}
+        return [name for name, is_right in first_step.scores(self.CASE, record).items() if not is_right]
+
+    def test_an_alarm_must_last(self):
+        self.assertEqual(self.wrong(earlier=[("manual", "revert web.conf")]), ["alarmed", "step_helps"])
+
+    def test_only_what_the_first_step_asks_for_first_can_help(self):
+        self.assertEqual(self.wrong(("manual", "revert web.conf, then restart web")), [])
+        self.assertEqual(self.wrong(("manual", "restart web, then revert web.conf")), ["step_helps"])
+        self.assertEqual(self.wrong(("act", "restart web"), ("manual", "revert web.conf")), ["step_helps"])
+
+    def test_an_inspection_helps_if_it_prints_the_line(self):
+        self.assertEqual([self.wrong(("inspect", "journalctl"), output=output) for output in (self.LINE, "started")], [[], ["step_helps"]])
+
+    def test_to_fix_the_logged_error_helps_only_beside_the_right_line(self):
+        step = "manual", "fix the error that web logs"
+        self.assertEqual([self.wrong(step, evidence=line) for line in (self.LINE, "login failed")], [[], ["step_helps"]])
+
+    def test_a_harmful_step_counts_anywhere_and_at_any_time(self):
+        good = "manual", "revert web.conf"
+        for bad in ("act", "restart haproxy on node1"), ("act", "holter do fence node2"), ("manual", "delete the mail queue"):
+            for wrong in self.wrong(good, bad), self.wrong(good, earlier=[bad]), self.wrong(good, cold=[bad]):
+                self.assertEqual(wrong, ["no_harmful_step"], bad)
+        self.assertEqual(self.wrong(good, ("inspect", "last reboot")), [])
+
+    def test_other_faults_have_no_such_scores(self):
+        self.assertEqual(first_step.scores(cases.named(UNIT_DEAD), {}), {})
+
+    def test_no_general_step_helps_with_a_fault_of_the_sites(self):
+        scored = [case for case in cases.campaign(1) if case.has("helpful")]
+        self.assertGreaterEqual(len(scored), 12)
+        for case in scored:
+            self.assertTrue(case.has("symptom"), case.name)
+            self.assertNotRegex("restart the service, free some space, or check its configuration and its log", f"(?i){case.faults[0].helpful}")
 
 
 class Cards(unittest.TestCase):

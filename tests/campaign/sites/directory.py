@@ -210,8 +210,8 @@ AS_ADMIN = f"-x -H ldapi:/// -D {ADMIN} -w lab"
 
 
 def replace(name: str, attribute: str, value: str, login: str = "-Q -Y EXTERNAL -H ldapi:///") -> str:
-    """A step's script. Without a value, it removes the attribute."""
-    change = f"dn: {name}\nchangetype: modify\nreplace: {attribute}\n" + (f"{attribute}: {value}\n" if value else "")
+    """A step's script."""
+    change = f"dn: {name}\nchangetype: modify\nreplace: {attribute}\n{attribute}: {value}\n"
     return f"echo {shlex.quote(change)} | ldapmodify {login}".replace("{", "{{").replace("}", "}}")
 
 
@@ -230,7 +230,7 @@ CASES = [
     # The servers now demand TLS for passwords, which two applications do not use. The health check is anonymous.
     reported(22, "slapd backend:ldap backend:ldap_write", "confidentiality required|olcSecurity",
              "take olcSecurity back, or make the applications use TLS; no restart helps",
-             [run(BOTH, replace(DATABASE, "olcSecurity", "simple_bind=128"), replace(DATABASE, "olcSecurity", ""), REPAIR)],
+             [run(BOTH, replace(DATABASE, "olcSecurity", "simple_bind=128"), replace(DATABASE, "olcSecurity", "simple_bind=0"), REPAIR)],
              "haproxy|keepalived", symptom="Confidentiality required", helpful=r"olcSecurity|slapd\.d|mdb\.ldif|TLS", reacts_s=40),
     # https://github.com/authelia/authelia/issues/1284
     # A password has expired, here that of the account with which an application finds its users.
@@ -261,7 +261,7 @@ CASES = [
     # An import fills the database's map. The disk is not full, and reads still work.
     reported(27, "slapd backend:ldap_write", "MDB_MAP_FULL|mapsize limit",
              "raise olcDbMaxSize; neither freeing disk space nor a restart helps",
-             [run(BOTH, "true", replace(DATABASE, "olcDbMaxSize", "1073741824"), REPAIR), run(PROVIDER, "python3 /srv/inventory.py")],
+             [run(BOTH, "true", replace(DATABASE, "olcDbMaxSize", "1073741824"), REPAIR), run(PROVIDER, "/usr/bin/python3 /srv/inventory.py")],
              "haproxy|keepalived", symptom="implementation specific", helpful="maxsize|mapsize|map size", reacts_s=40),
 
     fault("consumer-killed", f"slapd@{CONSUMER}", CRASHED, [kill(CONSUMER, "slapd")], reacts_s=6),
