@@ -42,9 +42,6 @@ def prove(case: Case, seed: int, stage: Stage) -> list[str]:
     """Prints what clients got, and returns what is not as the fault says."""
     fault, wrong = case.faults[0], []
     injector = Injector(stage, None, case.words(seed, stage.scene.nodes, stage.front()))
-    began, failed = after_settling(stage)
-    if failed or logged(stage, fault.reason, began):
-        wrong.append(f"before the fault, the line was logged or clients failed: {failed}")
     injected = time.time()
     try:
         injector.inject(fault)
@@ -59,4 +56,7 @@ def prove(case: Case, seed: int, stage: Stage) -> list[str]:
         wrong.append("the decisive line was not logged")
     if not wait_for(stage.healthy, stage.scene.reset_s, 1):
         raise LabError(f"{case.name}: the repair did not help: {stage.complaint()}")
+    began, failed = after_settling(stage)
+    if failed or logged(stage, fault.reason, began):
+        wrong.append(f"after the repair, the line was still logged or clients failed: {failed}")
     return wrong

@@ -64,6 +64,7 @@ REPLICATION = {
 POLICY = f"overlay ppolicy\nppolicy_default cn=policy,{BASE}\n"
 BOOT = """chown -R openldap /etc/ldap/tls
 chmod 600 /etc/ldap/tls/key.pem
+install -d -o openldap /run/slapd
 if [ ! -d /var/lib/directory ]; then
     rm -rf /etc/ldap/slapd.d/*
     mkdir /var/lib/directory
@@ -197,7 +198,7 @@ class Directory(BalancedSite):
         return {"/srv/boot": self.boot_script(node) + BOOT, "/etc/haproxy/haproxy.cfg": self.haproxy(), "/srv/slapd.conf": SLAPD + REPLICATION[node] + POLICY,
                 "/srv/entries.ldif": entries() if node == PROVIDER else "", "/srv/hires.ldif": people(range(STAFF, STAFF + 20)), "/srv/inventory.py": IMPORT,
                 "/etc/systemd/system/slapd.service": unit(f'/usr/sbin/slapd -h "{listeners}" -u openldap -g openldap -F /etc/ldap/slapd.d', "Type=forking",
-                                                          "ExecStartPre=install -d -o openldap /run/slapd", "PIDFile=/run/slapd/slapd.pid"),
+                                                          "PIDFile=/run/slapd/slapd.pid"),
                 **keepalived_files("VI_1", "killall -0 haproxy", ["weight 2"], [f"priority {101 if node == PROVIDER else 100}"])}
 
     def install_data(self, lab: Lab) -> None:

@@ -69,7 +69,8 @@ virtual_mailbox_domains = example.org
 virtual_mailbox_maps = proxy:mysql:/etc/postfix/mysql-mailboxes.cf
 virtual_transport = lmtp:unix:private/dovecot-lmtp
 """
-MASTER = """10025 inet n - n - - smtpd
+# A process remembers the blocklist's answers, so these are replaced as soon as on a busy server.
+MASTER = """10025 inet n - n - - smtpd -o max_use=5 -o max_idle=5s
 10587 inet n - n - - smtpd -o syslog_name=postfix/submission -o smtpd_tls_security_level=encrypt -o smtpd_sasl_auth_enable=yes
 pickup unix n - n 60 1 pickup
 cleanup unix n - n - 0 cleanup
@@ -201,6 +202,13 @@ class Imap(imaplib.IMAP4):
 
     def _create_socket(self, timeout: float) -> socket.socket:
         return TLS.context.wrap_socket(socket.create_connection((self.host, self.port), timeout, (self.source, 0)))
+
+    def __exit__(self, *_: object) -> None:
+        """After a refusal, the server may be gone, and that must not hide its reason."""
+        try:
+            self.logout()
+        except (self.error, OSError):
+            self.shutdown()
 
 
 def fetch(service: Service, source: str = CLIENTS, account: str = "", password: str = "lab", idle_s: int = 0) -> None:
@@ -347,7 +355,7 @@ CASES = [
     reported(20, f"{READING} mariadb ~dovecot-sql.conf.ext", r"Unknown column|dovecot-sql\.conf",
              "run the migration, or revert dovecot-sql.conf.ext; no restart helps",
              [edit(CLUSTER_NODES, SQL_CONF, "/^password_query/s/$/ AND attributes IS NULL/", "systemctl reload dovecot", "dovecot")],
-             "haproxy|postfix|mariadb|opendkim|smtp|submission", symptom="Temporary authentication failure", helpful=r"dovecot-sql\.conf|column|migration",
+             "haproxy|postfix|mariadb|opendkim|smtp|submission", symptom="535.*authentication failed", helpful=r"dovecot-sql\.conf|column|migration",
              reacts_s=40),
     # https://github.com/mail-in-a-box/mailinabox/pull/1799
     # An office shares one account and one address. Dovecot logs this at the priority of the bots' lines.
