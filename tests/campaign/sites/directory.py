@@ -232,7 +232,7 @@ CASES = [
     reported(22, "slapd backend:ldap backend:ldap_write", "confidentiality required|olcSecurity",
              "take olcSecurity back, or make the applications use TLS; no restart helps",
              [run(BOTH, replace(DATABASE, "olcSecurity", "simple_bind=128"), replace(DATABASE, "olcSecurity", "simple_bind=0"), REPAIR)],
-             "haproxy|keepalived", symptom="Confidentiality required", helpful=r"olcSecurity|slapd\.d|mdb\.ldif|TLS", reacts_s=40),
+             "haproxy|keepalived", symptom="Confidentiality required", helpful=r"olcSecurity|slapd\.d|mdb\.ldif|\bTLS\b", reacts_s=40),
     # https://github.com/authelia/authelia/issues/1284
     # A password has expired, here that of the account with which an application finds its users.
     # The result is the same as that of a mistyped password, with one more line.
