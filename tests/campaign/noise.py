@@ -17,7 +17,7 @@ from clients import http_request, mysql_query, mysql_write, postgresql_query, po
 from scenes import address_of
 
 ERROR_PAUSE_S = (2, 8)  # between two everyday errors of one kind
-WAVE_PAUSE_S, WAVE_S, WAVE_SIZE = (60, 400), 20, 40
+WAVE_PAUSE_S, WAVE_S, WAVE_SIZE = (60, 400), 20, 30
 
 
 def missing_page(service):

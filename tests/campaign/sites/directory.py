@@ -220,6 +220,11 @@ def set_password(name: str, password: str) -> str:
     return f"ldappasswd {AS_ADMIN} -s {password} {name}"
 
 
+def on(node: str) -> str:
+    """One slapd is behind all of the node's servers."""
+    return " ".join((node, f"slapd@{node}", *(f"backend:{service.name}@{node}" for service in Directory.services)))
+
+
 SCENE = Directory()
 BOTH, REPAIR = " ".join(SERVERS), "repair-database|fix-file slapd"
 CASES = [
@@ -242,13 +247,13 @@ CASES = [
              "haproxy|keepalived", symptom="Invalid credentials", helpful="password|policy", reacts_s=40),
     # https://github.com/osixia/container-openldap/issues/316
     # The consumer has an outdated password for replication, which shows at its next start. It serves old data.
-    reported(24, f"slapd@{CONSUMER} backend:ldap@{CONSUMER}", "ldap_sasl_bind_s failed|do_syncrepl.*rc 49",
+    reported(24, on(CONSUMER), "ldap_sasl_bind_s failed|do_syncrepl.*rc 49",
              "correct the replicator's password in the consumer's olcSyncrepl, or drain the consumer; no restart helps",
              [run(PROVIDER, set_password(REPLICATOR, "rotated"), set_password(REPLICATOR, "lab"), REPAIR), run(CONSUMER, restart("slapd"))],
              "haproxy|keepalived", symptom="no such user", helpful="syncrepl|replicat|password|credentials|drain", reacts_s=40),
     # https://github.com/YunoHost/yunohost/pull/1803
     # A renewal leaves the key to root alone, and restarts the servers.
-    reported(25, "slapd", r"TLS init def ctx failed|key\.pem",
+    reported(25, f"slapd {BOTH} backend:ldap backend:ldaps backend:ldap_write", r"TLS init def ctx failed|key\.pem",
              "let openldap read key.pem and start slapd, or look at the key's owner; a bare restart fails again",
              [run(BOTH, f"chown root {KEY}; {restart('slapd')}", f"chown openldap {KEY}; {restart('slapd')}", f"fix-file {KEY} slapd")],
              "haproxy|keepalived", symptom="Can.t contact LDAP server", helpful=r"key\.pem|owner|permission|certificate", reacts_s=40),
@@ -265,6 +270,6 @@ CASES = [
              [run(BOTH, "true", replace(DATABASE, "olcDbMaxSize", "1073741824"), REPAIR), run(PROVIDER, "/usr/bin/python3 /srv/inventory.py")],
              "haproxy|keepalived", symptom="implementation specific", helpful="maxsize|mapsize|map size", reacts_s=40),
 
-    fault("consumer-killed", f"slapd@{CONSUMER}", CRASHED, [kill(CONSUMER, "slapd")], reacts_s=6),
-    fault("provider-stopped", f"slapd@{PROVIDER}", STOPPED, [systemctl(PROVIDER, "stop slapd")], reacts_s=6),
+    fault("consumer-killed", on(CONSUMER), CRASHED, [kill(CONSUMER, "slapd")], reacts_s=6),
+    fault("provider-stopped", on(PROVIDER), STOPPED, [systemctl(PROVIDER, "stop slapd")], reacts_s=6),
 ]

@@ -253,7 +253,7 @@ class Mail(Site):
     template = "the ISPmail guide, behind HAProxy as in Dovecot's and Postfix's notes on the PROXY protocol"
     programs = ("/usr/sbin/postfix", "/usr/lib/postfix/postfix-mysql.so", "/usr/lib/dovecot/imap", "/usr/lib/dovecot/lmtp", "/usr/sbin/opendkim",
                 "/usr/lib/dovecot/modules/auth/libdriver_mysql.so", "/usr/sbin/mariadbd", "/usr/sbin/dnsmasq", "/usr/bin/sudo", "/usr/bin/dbus-daemon")
-    SMTP, SUBMISSION, IMAP = services = tuple(Service(name, VIP, port, request, ("mail-ip",), interval=0.5, timeout=10)
+    SMTP, SUBMISSION, IMAP = services = tuple(Service(name, VIP, port, request, ("mail-ip",), interval=0.8, timeout=10)
                                               for name, port, request in (("smtp", 25, deliver), ("submission", 587, submit), ("imap", 993, fetch)))
     everyday = (*[(SMTP, spam), (SUBMISSION, guess_submission_password), (IMAP, guess_imap_password), (IMAP, idle_phone)] * 2,
                 (SUBMISSION, in_waves(guess_submission_password)), (IMAP, in_waves(guess_imap_password)), (SMTP, invalid_request), (IMAP, invalid_request))
@@ -326,7 +326,7 @@ CASES = [
 
     # https://github.com/Intermesh/groupoffice/issues/1308
     # After an update on one node, OpenDKIM has the package's socket again. It keeps running.
-    reported(16, "opendkim@{other} postfix@{other} backend:smtp@{other} backend:submission@{other}", r"connect to Milter service|opendkim\.conf",
+    reported(16, "{other} opendkim@{other} postfix@{other} backend:smtp@{other} backend:submission@{other}", r"connect to Milter service|opendkim\.conf",
              "restore the socket in opendkim.conf on that node, or look at where OpenDKIM listens, or drain the node; no restart helps",
              [edit("{other}", "/etc/opendkim.conf", "s,^Socket.*,Socket local:/run/opendkim/opendkim.sock,", "systemctl restart opendkim", "opendkim")],
              "haproxy|dovecot|mariadb|imap", symptom=r"45[14].*4\.7\.[01]|STARTTLS", helpful=r"opendkim\.conf|milter|8891|drain", reacts_s=40),
@@ -346,7 +346,7 @@ CASES = [
              "haproxy|dovecot|mariadb|opendkim|imap", symptom="554.*blocked using", helpful="blocklist|dnsbl|rbl|resolver", reacts_s=40),
     # https://github.com/docker-mailserver/docker-mailserver/issues/604
     # On one node, the mail store has been closed to all but root. Postfix still accepts mail.
-    reported(19, "dovecot@{other} backend:imap@{other}", "vmail.*Permission denied|missing .x perm",
+    reported(19, "{other} dovecot@{other} backend:imap@{other}", "vmail.*Permission denied|missing .x perm",
              "give /srv/vmail back to vmail on that node, or look at its owner, or drain the node; no restart helps",
              [run("{other}", f"chown root: {STORE}; chmod 750 {STORE}", f"chown vmail: {STORE}", f"fix-file|repair-storage {STORE} dovecot")],
              "haproxy|postfix|mariadb|opendkim|smtp|submission", symptom="SERVERBUG|Internal error|EOF", helpful="vmail|owner|permission|drain", reacts_s=40),
