@@ -543,7 +543,7 @@ static void an_agent_that_gives_no_promotion_score_has_logged_why(void **state)
 	struct judged judged = judged_build(p.b);
 	const struct problem *follows = judged_find(&judged, "resource-not-promoted", "shop-clone");
 	assert_string_equal(follows->text, "shop-clone has no promoted instance: its agent has not "
-					   "set a promotion score on any node");
+					   "set a usable promotion score on any node");
 	assert_string_equal(problem_command(follows),
 			    "ssh node2 \"grep '(shop)' /var/log/pacemaker/pacemaker.log\"");
 	judged_done(&judged);
