@@ -78,6 +78,9 @@ static bool probe_settings_read_options(const char *const *words, struct arena *
 			return error_set(err, "after a URL, expected login-file=FILE, tls=SWITCH "
 					      "or, for SMTP, to=ADDRESS");
 	}
+	/* libcurl would log in as anonymous, and only a login from a file pauses after a rejection. */
+	if (protocol == SCHEME_FTP && out->login_file == NULL)
+		return error_set(err, "an FTP probe needs login-file=FILE");
 	out->needs_tls = out->login_file != NULL;
 	if (tls != NULL && !option_bool(tls, &out->needs_tls))
 		return error_set(err, "expected tls=yes or tls=no");

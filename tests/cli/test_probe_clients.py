@@ -235,6 +235,7 @@ class Connection(Case):
         url = f"http://127.0.0.1:{server.server_port}"
         self.expect(None, "", f"{url}/200 {self.login()} tls=no")
         self.expect(FAILED, "HTTP 503", f"{url}/503 {self.login()} tls=no")
+        self.expect(UNKNOWN, "rejected the login", f"{url}/403 {self.login()} tls=no")
         self.expect(UNKNOWN, "rejected the login", f"{url}/200 {self.login(password='outdated')} tls=no")
 
     def test_a_login_file_must_be_private(self):

@@ -144,7 +144,8 @@ static void damaged_files_make_valid_documents(void **state)
 static void probes_and_needs_are_checked(void **state)
 {
 	static const char *const wrong[] = { "file:///etc/passwd",
-					     "ftp://a/file",
+					     "ftp://a/file login-file=x",
+					     "ftp://a",
 					     "imap://a/INBOX",
 					     "pop3://a/1",
 					     "ldap://a/dc=a??sub",
@@ -173,6 +174,7 @@ static void probes_and_needs_are_checked(void **state)
 	assert_string_equal(probe.url, "https://[::1]/x?a=b");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
 		assert_false(probe_settings_read(wrong[i], arena, &probe, &err));
+	assert_true(probe_settings_read("ftp://a login-file=x", arena, &probe, &err));
 	assert_true(probe_settings_read("postgresql://app@[::1]/shop", arena, &probe, &err));
 	const struct probe_login login = probe_settings_split_login(probe.url, arena);
 	assert_string_equal(login.user, "app");

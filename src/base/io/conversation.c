@@ -20,6 +20,7 @@
 #include "base/text.h"
 
 #define HTTP_UNAUTHORIZED 401
+#define HTTP_FORBIDDEN    403 /* what many applications say to a wrong password */
 
 struct conversation_state {
 	const struct conversation *conversation;
@@ -148,7 +149,9 @@ static enum conversation_end conversation_judge(const struct conversation_state 
 	case CURLE_LOGIN_DENIED: return conversation_judge_denial(s, why);
 	case CURLE_HTTP_RETURNED_ERROR:
 		error_set(why, "HTTP %ld", status);
-		return status == HTTP_UNAUTHORIZED ? CONVERSATION_REJECTED : CONVERSATION_FAILED;
+		return status == HTTP_UNAUTHORIZED || status == HTTP_FORBIDDEN
+			       ? CONVERSATION_REJECTED
+			       : CONVERSATION_FAILED;
 	case CURLE_OPERATION_TIMEDOUT:
 		error_set(why, "timed out");
 		return s->was_connected ? CONVERSATION_TIMED_OUT : CONVERSATION_UNREACHED;
