@@ -432,6 +432,17 @@ static void hana_find_third_site(const struct hana *h)
 	}
 }
 
+/* Only a whole word counts, since "SAPHana_QAS_HDB10" is not of the system HDB. */
+static bool hana_is_named_after(const char *id, const char *sid)
+{
+	for (const char *at = id; (at = strcasestr(at, sid)) != NULL; at++) {
+		if ((at == id || !isalnum((unsigned char)at[-1])) &&
+		    !isalnum((unsigned char)at[strlen(sid)]))
+			return true;
+	}
+	return false;
+}
+
 /* Without the configuration: takes the SID from the nodes' attributes. Of several, the one in the
  * resource's ID counts, or else none. */
 static void hana_find_sid(struct hana *h)
@@ -449,7 +460,7 @@ static void hana_find_sid(struct hana *h)
 				continue;
 			is_ambiguous |= h->sid[0] != '\0' && strcmp(sid, h->sid) != 0;
 			snprintf(h->sid, sizeof(h->sid), "%s", sid);
-			if (strcasestr(a->id, sid) != NULL)
+			if (hana_is_named_after(a->id, sid))
 				return;
 		}
 	}

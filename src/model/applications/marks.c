@@ -42,15 +42,17 @@ static const struct marks_row {
 	{ &galera_application, "", "-@(last-committed|?(safe-to-)bootstrap|no-grastate)=*",
 	  MATCH_ID, "*" },
 	{ &rabbitmq_application, "rmq-node-attr-?(last-known-)", "=*", MATCH_ID, "*" },
-	{ &hana_application, HANA_MARK, NULL, MATCH_PROMOTABLE, "*@(hana|hdb)*" },
+	/* A volume is often named after its user, as in "drbd_mysql". */
+	{ &drbd_application, "master-", "=*", MATCH_NAME, "*drbd*" },
+	{ &hana_application, HANA_MARK, NULL, MATCH_PROMOTABLE, WORD("*hana|hdb") },
 	{ &db2_application, "db2hadr[-_]*", NULL, MATCH_PROMOTABLE, WORD("db2") },
 	/* The mariadb agent writes the same attribute. */
 	{ &mysql_application, "readable=*", NULL, MATCH_PROMOTABLE, "*@(mysql|maria)*" },
 	{ &rabbitmq_application, "rabbit-start-time=*", NULL, MATCH_NAME, WORD("rabbit|rmq") },
-	{ &drbd_application, "master-", "=*", MATCH_NAME, "*drbd*" },
 	{ &redis_application, "master-", "=*", MATCH_NAME, WORD("redis") },
 	{ &paf_application, "master-", "=1001", MATCH_NAME, WORD("pg|postgres|paf") },
-	{ &db2_application, "master-", "=*", MATCH_NAME, WORD("db2") },
+	/* "db2" can also be any second database, so it takes a score of Db2's agent. */
+	{ &db2_application, "master-", "=@(10000|8000)", MATCH_NAME, WORD("db2") },
 	{ &etcd_application, "@(member|cluster)_id=*", NULL, MATCH_NAME, WORD("etcd") },
 	{ &ping_application, "@(pingd=*|*" EXPECTED ")", NULL, MATCH_NAME, WORD("ping") },
 };

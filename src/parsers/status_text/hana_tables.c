@@ -179,15 +179,19 @@ static void hana_tables_put_properties(struct status_reader *reader, const char 
 		hana_tables_put(reader, HANA_SHOWN_ATTRIBUTE, "true");
 }
 
-/* The attribute of the promotion score, if the text also lists a promotable clone; or NULL. */
+/* The attribute of the promotion score, if the text also lists exactly one promotable clone; or NULL. */
 static const char *hana_tables_name_score(struct status_reader *reader)
 {
 	const struct pcmk_resource *all = reader->resources.items;
+	const char *id = NULL;
+	size_t count = 0;
 	for (size_t i = 1; i < reader->resources.count; i++) {
-		if (all[i - 1].promotable == TRI_TRUE)
-			return arena_printf(reader->arena, "master-%s", all[i].id);
+		if (all[i - 1].promotable == TRI_TRUE) {
+			id = all[i].id;
+			count++;
+		}
 	}
-	return NULL;
+	return count == 1 ? arena_printf(reader->arena, "master-%s", id) : NULL;
 }
 
 /* Reads the cells of a host, from its first one on. Returns the end of them. */
