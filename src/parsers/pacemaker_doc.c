@@ -22,6 +22,7 @@
 #include "parsers/pacemaker_row.h"
 #include "parsers/pacemaker_value.h"
 #include "parsers/pacemaker_words.h"
+#include "parsers/repeats.h"
 
 /* The resources of a crm_mon document: nested elements become a list in which each knows its parent. */
 
@@ -636,6 +637,7 @@ const struct pacemaker *pacemaker_doc_end(struct pacemaker_doc *doc,
 	if (!xml_reader_end(doc->reader, err))
 		return NULL;
 	join_attributes(doc);
+	repeats_drop(&doc->tree.resources);
 	tell_bundle_nodes(doc);
 	settle_all(doc);
 

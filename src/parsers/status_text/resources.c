@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "model/profile_agents.h"
 #include "parsers/pacemaker_value.h"
+#include "parsers/repeats.h"
 #include "parsers/status_text/reader.h"
 
 static struct pcmk_resource *status_text_resources_at(const struct status_reader *reader,
@@ -428,47 +429,11 @@ bool status_text_resources_may_be_abridged(const struct status_reader *reader, i
 	return false;
 }
 
-/* The index of a member of a group or clone that repeats a resource under its node; or -1. */
-static int32_t status_text_resources_find_repeat(const struct status_reader *reader,
-						 const struct pcmk_resource *listed)
-{
-	const struct pcmk_resource *all = reader->resources.items;
-	for (size_t i = reader->resources.count; i-- > 0 && all[i].by_node != TRI_TRUE;) {
-		if (all[i].parent >= 0 && same_text(all[i].id, listed->id) &&
-		    pcmk_is_on(&all[i], pacemaker_first_node(listed)))
-			return (int32_t)i;
-	}
-	return -1;
-}
-
-/* With --group-by-node, a partly active group or clone is printed whole among the inactive
- * resources. Its members replace the lines under the nodes, which come first. */
-static void status_text_resources_drop_repeats(struct status_reader *reader)
-{
-	struct pcmk_resource *all = reader->resources.items;
-	size_t kept = 0;
-	for (size_t i = 0; i < reader->resources.count; i++) {
-		struct pcmk_resource r = all[i];
-		const int32_t repeat = r.by_node == TRI_TRUE && r.parent < 0
-					       ? status_text_resources_find_repeat(reader, &r)
-					       : -1;
-		if (repeat >= 0) {
-			all[repeat].agent = r.agent;
-			reader->instances--;
-			continue;
-		}
-		if (r.parent >= 0)
-			r.parent -= (int32_t)(i - kept);
-		all[kept++] = r;
-	}
-	reader->resources.count = kept;
-}
-
 /* The instances in a list have the agent of one that is printed in full, and come after it. */
 void status_text_resources_end(struct status_reader *reader)
 {
 	const struct pcmk_resource *before = NULL;
-	status_text_resources_drop_repeats(reader);
+	reader->instances -= (int64_t)repeats_drop(&reader->resources);
 	VEC_FOREACH (struct pcmk_resource, r, &reader->resources) {
 		if (r->agent == NULL && before != NULL && before->parent == r->parent &&
 		    same_text(before->id, r->id))
