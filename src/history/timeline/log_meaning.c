@@ -21,6 +21,7 @@
 #include "history/timeline/failure_lines.h"
 #include "model/logins.h"
 #include "model/operation_key.h"
+#include "model/pacemaker.h"
 #include "model/tool.h"
 #include "parsers/catalogue/catalogue.h"
 #include "parsers/catalogue/fill.h"
@@ -138,6 +139,19 @@ struct log_command {
 	bool lacks_host;
 };
 
+/* Before 2.0, Pacemaker's daemons had other names, and wrote to corosync's log file or else to their own. */
+static struct names log_meaning_name_old_log(struct names words, struct slice sender,
+					     struct arena *arena)
+{
+	if (!same_text(words.items[words.count - 1], PCMK_LOG) || log_daemon(sender).s == sender.s)
+		return words;
+	const char **items = arena_array(arena, words.count + 1, sizeof(*items));
+	memcpy(items, words.items, words.count * sizeof(*items));
+	items[words.count - 1] = "/var/log/cluster/corosync.log";
+	items[words.count] = "/var/log/pacemaker.log";
+	return (struct names){ items, words.count + 1 };
+}
+
 static struct log_command log_meaning_command(const struct catalogue_step *step,
 					      const struct catalogue_names *names,
 					      struct arena *arena)
@@ -153,6 +167,7 @@ static struct log_command log_meaning_command(const struct catalogue_step *step,
 		return (struct log_command){ .line = arena_printf(arena, "holter do %s",
 								  shell_command(arena, words.items,
 										words.count)) };
+	words = log_meaning_name_old_log(words, own->meaning->sender, arena);
 	const bool needs_host = !tool_has(words.items[0], TOOL_FINDS_CLUSTER);
 	const char *host = needs_host ? log_meaning_host(own->meaning, arena) : NULL;
 	/* The message is about another node than the one that logged it. */
