@@ -765,8 +765,10 @@ int fix_with_argument(const struct settings *settings, struct inputs *inputs)
 	struct error err;
 	const char *word = settings->args[0];
 	const struct slice code = slice_before(slice_of(word), ":");
-	if (fix_is_code(code) ||
-	    !subcommand_is_file(arena_strndup(settings->arena, code.s, code.len)))
+	/* A subject can have a slash, and a file's name a colon. */
+	const bool is_file = subcommand_is_file(arena_strndup(settings->arena, code.s, code.len)) ||
+			     access(word, F_OK) == 0;
+	if (fix_is_code(code) || !is_file)
 		return fix_main(settings);
 	if (!settings_bool(settings, OPT_PREVIEW)) {
 		error_set(&err, "refused: holter cannot act on a file; --preview shows the steps");

@@ -4,6 +4,7 @@
 """A paste gives what it holds, and its steps fit the system that it is from."""
 
 import json
+import os
 import sys
 
 sys.dont_write_bytecode = True
@@ -89,6 +90,25 @@ class Applications(Paste):
         cluster = self.status(HEAD + clone("queue") + attributes("master-queue=10000", "master-queue=5"))
         self.assertEqual((cluster["applications"], cluster["not_checked"]), ([], ["corosync", "replication"]))
 
+    def test_a_similar_name_shows_no_application(self):
+        def kinds(names, oak, pine):
+            return [a["kind"] for a in self.status(HEAD + "".join(map(clone, names)) + attributes(oak, pine))["applications"]]
+
+        self.assertEqual(kinds(["db2"], "master-db2=3601", "master-db2=0"), [])
+        self.assertEqual(kinds(["SAPHana_P01", "couchdb"], hana("p01", "P", "PRIM", "EAST"), hana("p01", "S", "SOK", "WEST")), ["hana"])
+        self.assertEqual(kinds(["mysql", "drbd_mysql"], *["readable=1 master-drbd_mysql=10000"] * 2), ["mysql", "drbd"])
+
+    def test_an_instance_number_names_no_hana_system(self):
+        for order in 1, -1:
+            oak = [hana("hdb", "P", "PRIM", "EAST"), hana("qas", "P", "PRIM", "EAST")][::order]
+            pine = [hana("hdb", "S", "SOK", "WEST"), hana("qas", "S", "SFAIL", "WEST")][::order]
+            status = HEAD + clone("SAPHana_HDB_HDB00") + clone("SAPHana_QAS_HDB10") + attributes(" ".join(oak), " ".join(pine))
+            self.assertEqual([(p["code"], p["subject"]) for p in self.status(status)["problems"]], [("data-unprotected", "SAPHana_QAS_HDB10")])
+
+    def test_the_scores_of_the_tables_go_to_no_other_clone(self):
+        status = HEAD + clone("drbd0") + clone("SAPHana_P01") + attributes("master-drbd0=10000", "master-drbd0=10000") + END
+        self.assertEqual(self.problems(status + angi_tables("SOK")), {})
+
     def test_a_replica_without_readers_may_only_be_unmonitored(self):
         cluster = self.status(HEAD + clone("mysql") + attributes("readable=1", "readable=0"))
         self.assertEqual((cluster["state"], cluster["not_checked"]), ("ok", ["corosync", "replication"]))
@@ -148,6 +168,17 @@ class Applications(Paste):
             "  * Node pine: online:\n    * Resources:\n\nInactive Resources:\n"
             "  * Clone Set: web-clone [web]:\n    * Started: [ oak ]\n    * Stopped: [ pine ]\n")
         self.assertIn("2 of 3 instances", run("status", self.write("paste.txt", status)).stdout)
+
+    def test_the_same_in_xml(self):
+        def instance(name, node=None):
+            return (f'<resource id="{name}" resource_agent="systemd:{name}" role="{"Started" if node else "Stopped"}" active="{str(bool(node)).lower()}" '
+                    f'failed="false" nodes_running_on="{int(bool(node))}">' + (f'<node name="{node}" id="1"/>' if node else "") + "</resource>")
+
+        status = ('<pacemaker-result api-version="2.30" request="crm_mon -rn --output-as=xml"><summary><current_dc present="true" name="oak" '
+                  f'with_quorum="true"/></summary><nodes><node name="oak" id="1" online="true" type="member">{instance("web", "oak")}'
+                  f'{instance("cron", "oak")}</node><node name="pine" id="2" online="true" type="member"/></nodes><resources><clone id="web-clone">'
+                  f'{instance("web", "oak")}{instance("web")}</clone></resources><status code="0" message="OK"/></pacemaker-result>')
+        self.assertIn("2 of 3 instances", run("status", self.write("status.xml", status)).stdout)
 
 
 FAILED = HEAD + "  * web\t(systemd:nginx):\t Started {}\n\nFailed Resource Actions:\n  * web_{}_0 on oak 'error' (1): call=9, status='complete'\n"
@@ -216,6 +247,10 @@ class Steps(Paste):
         done = run("fix", "--preview", path)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("crm_resource --cleanup -r web -N oak", done.stdout)
+        self.write("at-10:00", FAILED.format("pine", "monitor"))
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(self.folder.name)
+        self.assertIn("--cleanup -r web", run("fix", "--preview", "at-10:00").stdout)
         for words, error in (((path, "--yes"), "cannot act on a file"), (("--preview", "no-such-code:a/b"), "unknown problem code"),
                              (("--preview", self.write("a.log", "Mar  2 10:00:00 oak sshd[1]: started\n")), "run: holter explain")):
             done = run("fix", *words)
@@ -228,6 +263,11 @@ class Logs(Case):
         lines = [f"Mar  2 10:00:{second:02} {host} corosync[7]:   [KNET  ] link: host: {peer} link: 0 is {state}\n"
                  for second, (host, peer, state) in enumerate(event.split() for event in events)]
         return " ".join(run("explain", self.write("corosync.log", "".join(lines))).stdout.split())
+
+    def test_the_log_is_that_of_the_version(self):
+        for daemon, path in ("crmd", "/var/log/cluster/corosync.log"), ("pacemaker-controld", "/var/log/pacemaker/pacemaker.log"):
+            line = f"Mar  2 10:00:00 oak {daemon}[7]:  notice: Result of start operation for web on oak: 1 (unknown error)\n"
+            self.assertIn(f"web {path}", run("explain", self.write("messages", line)).stdout)
 
     def test_a_link_that_came_back(self):
         self.assertIn("Then: it came back Next", self.explain("oak 2 down", "oak 2 up"))
