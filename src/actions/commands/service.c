@@ -153,7 +153,6 @@ static void service_warn_of_clients(const struct command_input *input, struct pl
 		  input->lacks_admin_level ? "below level admin" : "missing or at level user");
 }
 
-/* Those that are known. */
 /* Takes a server out of use if it has clients. */
 static bool service_disable_server(const struct command_input *input, struct plan *plan,
 				   struct service_target *target,
