@@ -51,12 +51,10 @@ static int64_t incident_end_ms(const struct incident_report *report,
 
 /* The list */
 
-/* What to type for an incident that began in the same second as the one before; else "". */
-static const char *incident_own_time(struct report_doc *doc, const struct incidents *incidents,
-				     size_t index)
+const char *incident_own_time(struct report_doc *doc, const struct incidents *incidents,
+			      const struct incident *incident)
 {
-	const struct incident *incident = &incidents->items[index];
-	if (index == 0 || incident[-1].from_ms / 1000 != incident->from_ms / 1000)
+	if (incident == incidents->items || incident[-1].from_ms / 1000 != incident->from_ms / 1000)
 		return "";
 	const struct incident_link link = incident_link_of_name(
 		incident->from_ms, incidents->timeline->events[incident->main].id);
@@ -81,7 +79,7 @@ static void incident_list(struct report_doc *doc, const struct incident_report *
 		incident_line(incidents, incident, text, sizeof(text));
 		report_doc_line(doc, incident->from_ms, "%s: %s%s",
 				incident_lasted(incident, report->now_ms, lasted, sizeof(lasted)),
-				text, incident_own_time(doc, incidents, i))
+				text, incident_own_time(doc, incidents, incident))
 			->mark = severity_event_mark(incident->shown);
 	}
 	if (any)

@@ -18,6 +18,7 @@
 
 struct incident;
 struct incidents;
+struct report_doc;
 
 /* What shows up to this long after an incident still belongs to it: copies of data notice only when all are back that they differ. */
 #define INCIDENT_BEHIND_MS ((int64_t)60 * 1000)
@@ -45,6 +46,10 @@ struct incident_report {
 	struct logins logins;
 	const char *not_open; /* why `open` is not known, or NULL */
 };
+
+/* What to type for an incident that began in the same second as the one before; else "". */
+const char *incident_own_time(struct report_doc *doc, const struct incidents *incidents,
+			      const struct incident *incident);
 
 /* Writes the list or the page, as report_write() does. */
 bool incident_write(const struct incident_report *report, const char *format, FILE *out,

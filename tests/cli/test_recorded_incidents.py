@@ -53,6 +53,7 @@ class Stored(Incidents):
         self.record(tracked(0), tracked(100, incident("db", 100), incident("web", 100)), tracked(134, incident("db", 100, 130), incident("web", 100, 130)))
         own, = re.findall(r"TIME: (\S+)\)", cli_case.run("incident", self.recording).stdout)
         self.assertEqual([each["subject"] for time in (self.time(100), own) for each in self.listed(time)], ["db", "web"])
+        self.assertEqual(re.findall(r"TIME:\s+(\S+)\)", cli_case.run("report", self.recording).stdout), [own])
 
     def test_a_gap_is_in_the_time_zone_of_the_page(self):
         self.record(tracked(10, incident("db", 10)), tracked(24, incident("db", 10, 20)))

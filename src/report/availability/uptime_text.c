@@ -18,6 +18,7 @@
 #include "history/timeline/timeline.h"
 #include "report/availability/uptime_phrases.h"
 #include "report/doc.h"
+#include "report/incident.h"
 #include "report/timeline.h"
 
 #define LINE_WIDTH 80
@@ -236,9 +237,10 @@ static void uptime_put_incidents(struct report_doc *doc, const struct uptime_rep
 	     count++) {
 		if (doc->is_text || uptime_text_fits_ticket(report, incident))
 			report_doc_line(
-				doc, incident->from_ms, doc->is_text ? "%-12s %s" : "(%s) %s",
+				doc, incident->from_ms, doc->is_text ? "%-12s %s%s" : "(%s) %s%s",
 				incident_lasted(incident, report->to_ms, lasted, sizeof(lasted)),
-				incident_line(report->incidents, incident, text, sizeof(text)));
+				incident_line(report->incidents, incident, text, sizeof(text)),
+				incident_own_time(doc, report->incidents, incident));
 	}
 	if (!doc->is_text && count > TICKET_INCIDENTS_MOST)
 		report_doc_more(doc, "%zu more in the text and HTML formats",
