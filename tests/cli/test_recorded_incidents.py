@@ -68,6 +68,16 @@ class Stored(Incidents):
         self.assertEqual([(text.split()[1], "shop is frozen" in text) for text in shown],
                          [("OK:", False), ("CRITICAL:", True), ("OK:", False), ("WARNING:", True)])
 
+    def test_a_replay_shows_an_outage_from_its_start_and_not_from_its_alarm(self):
+        def costs(until):
+            return "toll web 1 1 8000 0", f"downtime web {(BEGIN + 92) * 1000} {(BEGIN + until) * 1000} 0", f"began {(BEGIN + 92) * 1000}"
+
+        self.record(tracked(0), tracked(100, incident("shop", 100, None, *costs(130)), diagnosis=down(0)[3]),
+                    tracked(130, incident("shop", 100, 130, *costs(130))))
+        shown = [self.replay(self.at(second)) for second in (91, 92, 99, 100, 131)]
+        self.assertEqual([text.split()[1] for text in shown], ["OK:", "CRITICAL:", "CRITICAL:", "CRITICAL:", "OK:"])
+        self.assertNotRegex(shown[1], r" -\d+m?s")
+
     def test_an_outage_goes_to_the_one_that_was_blamed_with_the_figure_of_the_report(self):
         toll = "toll web 1 0 28000 0"
         self.record(tracked(0), tracked(99, incident("mail", 99)), haproxy(100, "DOWN"),

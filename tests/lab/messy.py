@@ -216,13 +216,6 @@ def watch(shift, story, play):
     return began, seen
 
 
-def replayed(seen):
-    """A whole second late in the longest outage, and how long that had lasted by then."""
-    start, length = max((gap for client in seen.values() for gap in client["gaps"]), key=lambda gap: gap[1])
-    moment = int(start + length * 0.75)
-    return moment, moment - start
-
-
 def look_back(shift, began, seen):
     """Saves what holter says afterward."""
     since = time.strftime("--since=%Y-%m-%dT%H:%M:%SZ", time.gmtime(began - 2))
@@ -231,8 +224,9 @@ def look_back(shift, began, seen):
             console.keys("7")
             console.see(r"(down|failing) for", 30)
         shift.save_events("new-events", console)
+        start, length = max((gap for client in seen.values() for gap in client["gaps"]), key=lambda gap: gap[1])
         console.keys("1", "@")
-        console.keys("-l", time.strftime("%T\r", time.gmtime(replayed(seen)[0])))
+        console.keys("-l", time.strftime("%T\r", time.gmtime(start + length * 0.75)))
         with contextlib.suppress(Timeout):
             console.see(r"WAS [A-Z]+|UNKNOWN", 30, lost="WAS READING")
         shift.save("replay", console.written())
@@ -343,8 +337,7 @@ def compare(story, folder):
         wrong.append("the outputs disagree")
     if story.clue not in read("frames").partition("UNCLEAN")[0]:
         wrong.append(f"the card did not quote {story.clue!r} in time")
-    # A replay shows what holter knew. A node's loss begins as a link that is down, until corosync's token has timed out.
-    if not re.search("WAS CRITICAL" if replayed(seen)[1] >= 2 else "WAS (CRITICAL|WARNING)", read("replay")):
+    if "WAS CRITICAL" not in read("replay"):
         wrong.append("@ shows no outage")
     timeline = re.findall(r"(?m)^- \d\d:\d\d:\d\d (?!node\d: ).*", read("post-mortems"))
     facts = {"was fenced": len(story.fenced), r"(stop of .* (failed|timed out)|failed to stop)": story.failed_stops}

@@ -22,6 +22,7 @@
 #include "base/text.h"
 #include "diagnosis/changes/events.h"
 #include "diagnosis/changes/history.h"
+#include "diagnosis/recorded/stored.h"
 #include "engine/earlier_events.h"
 #include "engine/replay/logs.h"
 #include "engine/replay/replay_state.h"
@@ -39,6 +40,8 @@
 /* Failed requests are recorded within this time. */
 #define RECORDED_MS (2 * CLOCK_MINUTE_MS)
 #define LOGS_SIZE   ((size_t)4194304)
+/* An outage is detected within this time of the start that its record gives it. */
+#define DETECTED_MS CLOCK_MINUTE_MS
 
 struct replay {
 	const struct saved_history *saved;
@@ -411,6 +414,54 @@ static void replay_add_trends(const struct replay *replay, struct history *histo
 	arena_free(arena);
 }
 
+/* The severity of the worst incident in a diagnosis that had a service down at a moment. */
+static enum severity replay_rate_outages(const struct bytes *diagnosis, int64_t at_ms)
+{
+	struct live_incidents *all = stored_read(diagnosis);
+	enum severity worst = SEVERITY_OK;
+	for (size_t i = 0; all != NULL && i < all->open_count; i++) {
+		const struct live_incident *it = &all->items[i];
+		for (size_t k = 0; k < it->cost_count; k++) {
+			const struct service_cost *cost = &it->costs[k];
+			if (cost->down_from_ms > 0 && cost->down_from_ms <= at_ms &&
+			    at_ms < cost->down_to_ms)
+				worst = severity_worse(worst, it->severity);
+		}
+	}
+	live_incidents_unref(all);
+	return worst;
+}
+
+/* An outage is older than its alarm, so its first seconds get the diagnosis that detected it.
+ * `verdict` is that of the diagnosis in `known`. */
+static void replay_apply_hindsight(const struct replay *replay, struct history *known,
+				   enum severity verdict)
+{
+	const struct saved_history *saved = replay->saved;
+	struct error ignored;
+	for (size_t i = replay->replay_state->next;
+	     verdict != SEVERITY_CRITICAL && i < saved->document_count &&
+	     saved->documents[i].at_ms <= replay->at_ms + DETECTED_MS;
+	     i++) {
+		const struct saved_document *document = &saved->documents[i];
+		struct bytes later = { 0 };
+		if (document->form != SAVED_DIAGNOSIS)
+			continue;
+		const enum severity found =
+			saved_history_read(saved, i, &later, &ignored)
+				? replay_rate_outages(&later, replay->at_ms - document->moved_ms)
+				: SEVERITY_OK;
+		if (severity_worse(verdict, found) == verdict) {
+			bytes_done(&later);
+			continue;
+		}
+		verdict = found;
+		bytes_done(&known->diagnosis);
+		known->diagnosis = later;
+		known->diagnosis_shift_ms = document->moved_ms;
+	}
+}
+
 /* Makes the history that a running console would have had by this moment: some problems depend on how long something lasts. */
 static struct history *replay_history(void *user)
 {
@@ -430,6 +481,7 @@ static struct history *replay_history(void *user)
 	if (replay_state_read_diagnosis(replay->replay_state, &known->diagnosis, &verdict)) {
 		known->diagnosis_shift_ms =
 			replay->saved->documents[replay->replay_state->diagnosis].moved_ms;
+		replay_apply_hindsight(replay, known, verdict);
 		return known;
 	}
 	struct loss_search search = { known, replay->at_ms };
