@@ -169,11 +169,12 @@ static void outages_that_reach_each_other_are_one_unless_the_state_was_unknown(v
 		struct availability availability;
 		const struct availability_outage web[] = {
 			{ SPAN(1000, 1010), .open = is_open, .planned = true },
+			{ SPAN(1015, 1018) },
 			{ SPAN(1020, 1030) },
 		};
 		const struct vec *outages =
 			align(&availability, (struct availability_outage){ SPAN(1000, 1030) }, web,
-			      2, INT64_MAX);
+			      ARRAY_SIZE(web), INT64_MAX);
 		const struct availability_outage *last = vec_last(outages, sizeof(*last));
 		assert_int_equal(outages->count, is_open ? 2 : 1);
 		assert_int_equal(last->from_ms, is_open ? 1010000 : 1000000);

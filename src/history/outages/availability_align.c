@@ -123,22 +123,20 @@ static void availability_align_outage(const struct availability *availability,
 	outage->from_within_ms = first->from_within_ms;
 }
 
-/* Two outages stay apart if the end of the first was not seen, or if planned work meets a fault.
- * The work can have begun before a status showed it, and then takes that time from the other. */
+/* Two outages stay apart if planned work meets a fault. The work can have begun before a status
+ * showed it, and then takes that time from the other. */
 static void availability_align_add(struct vec *outages, struct availability_outage outage)
 {
 	struct availability_outage *last = availability_last(outages);
-	const bool is_apart = last != NULL && outage.is_apart && last->planned != outage.planned;
-	if (is_apart) {
-		last->to_ms = MIN(last->to_ms, outage.from_ms);
-		outages->count -= last->to_ms <= last->from_ms;
-		last = availability_last(outages);
-	}
-	if (last == NULL || !(is_apart || last->open)) {
+	if (last == NULL || !outage.is_apart || last->planned == outage.planned) {
 		estimates_add(outages, outage);
 		return;
 	}
-	outage.from_ms = MAX(outage.from_ms, last->to_ms);
+	last->to_ms = MIN(last->to_ms, outage.from_ms);
+	outages->count -= last->to_ms <= last->from_ms;
+	last = availability_last(outages);
+	if (last != NULL)
+		outage.from_ms = MAX(outage.from_ms, last->to_ms);
 	VEC_PUSH(outages, struct availability_outage, outage);
 }
 

@@ -44,6 +44,8 @@ static struct vec availability_list_by_events(const struct availability *events,
 		if (outage->open)
 			outage->to_ms = CLOCK_END_MS;
 		estimates_add(&logged, *outage);
+		if (outage->open)
+			break;
 	}
 	vec_done(&both);
 	return logged;

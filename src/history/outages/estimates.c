@@ -5,6 +5,8 @@
 
 #include "history/outages/estimates.h"
 
+#include <sys/param.h>
+
 #include "base/attr.h"
 #include "model/downtime.h"
 
@@ -36,6 +38,10 @@ void estimates_add(struct vec *outages, struct availability_outage estimate)
 {
 	for (; outages->count > 0; outages->count--) {
 		const struct availability_outage *last = vec_last(outages, sizeof(*last));
+		if (last->open) {
+			estimate.from_ms = MAX(estimate.from_ms, last->to_ms);
+			break;
+		}
 		struct downtime seen[] = { estimates_observe(last), estimates_observe(&estimate) };
 		if (downtime_merge(seen, ARRAY_SIZE(seen)) > 1)
 			break;
