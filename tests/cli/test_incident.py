@@ -574,6 +574,12 @@ class Incident(Told):
         for first in (1, "Peer venus was terminated (reboot) by mars on behalf of crmd.8: OK"), (1, "Result of start operation for shop on mars: error"):
             self.assertRegex(self.tell(mars=log("mars", first, start)), r"shop down for at least 8s( \(error\))?\n")
 
+    def test_outages_have_no_upper_bound_if_the_first_began_before_the_log(self):
+        first = (1, "Result of start operation for shop on mars: error"), (9, "Result of start operation for shop on mars: ok")
+        again = [line for at in range(20, 100, 20) for line in ((at, "Result of monitor operation for shop on mars: not running"),
+                                                                (at + 1, "Result of start operation for shop on mars: ok"))]
+        self.assertRegex(self.tell("10:00:21", mars=log("mars", *first, *again)), r"shop down for at least \d+s \(5 times\)")
+
     def test_a_ring_of_corosync_2(self):
         for said in "Marking ringid 1 interface 10.0.1.1 FAULTY", "Marking seqid 812 ringid 1 interface 10.0.1.1 FAULTY":
             down, up = (10, f"corosync: [TOTEM ] {said}"), (70, "corosync: [TOTEM ] Automatically recovered ring 1")

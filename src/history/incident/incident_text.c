@@ -135,6 +135,9 @@ char *incident_text_length(int64_t ms, int64_t within_ms, bool at_most,
 	if (MAX(error.shorter_ms, error.longer_ms) <= MAX(BOUNDS_MS, ms / 20))
 		snprintf(out, INCIDENT_LENGTH_SIZE, "%s%s",
 			 incident_text_exactness(within_ms, at_most), CLOCK_DURATION(ms));
+	else if (within_ms == -1 && !at_most)
+		snprintf(out, INCIDENT_LENGTH_SIZE, "at least %s",
+			 CLOCK_DURATION(MAX(least_ms, 0)));
 	else if (least_ms <= 0)
 		snprintf(out, INCIDENT_LENGTH_SIZE, "at most %s", CLOCK_DURATION(most_ms));
 	else
