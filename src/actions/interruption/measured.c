@@ -289,8 +289,10 @@ static void measured_take_outages(struct measured *w, const struct measured_look
 	for (size_t i = 0; i < outages->count; i++) {
 		const struct live_outage *outage = &outages->items[i];
 		const struct downtime time = outage->time;
+		/* An end that is dated back was charged until it was seen. */
+		const int64_t seen_ms = MAX(time.ended.to_ms, outage->charged_ms);
 		if (!outage->was_down || measured_is_earlier(w, outage) ||
-		    time.ended.to_ms == DOWNTIME_OPEN || time.ended.to_ms <= w->taken_ms)
+		    seen_ms == DOWNTIME_OPEN || seen_ms <= w->taken_ms)
 			continue;
 		const size_t backend = map_get(&aliases, outage->service);
 		measured_add_outage(w,

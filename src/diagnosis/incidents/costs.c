@@ -95,8 +95,10 @@ static void costs_add_time(struct incident_update *update, struct incident_draft
 		costs_add_hit(update, it, costs_get(it, &index, draft->failing.items[i]));
 	for (size_t i = 0; i < draft->unreported.count; i++)
 		costs_get(it, &index, draft->unreported.items[i]);
-	for (size_t i = 0; it->merged_into == NULL && i < it->cost_count; i++)
+	for (size_t i = 0; it->merged_into == NULL && i < it->cost_count; i++) {
+		live_outages_date_end(update, &it->costs[i]);
 		live_outages_place_share(update, &it->costs[i]);
+	}
 	map_done(&index);
 }
 

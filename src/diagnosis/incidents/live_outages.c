@@ -7,11 +7,13 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/same.h"
 #include "diagnosis/changes/request_meters.h"
 #include "diagnosis/incidents/levels.h"
 #include "diagnosis/incidents/outage_start.h"
 #include "diagnosis/incidents/update.h"
 #include "diagnosis/path/impact.h"
+#include "model/cluster.h"
 
 /* Each change of an outage is recorded, so one that grows by a share does so in steps. */
 #define PARTIAL_STEP_MS 10000
@@ -171,6 +173,54 @@ void live_outages_charge(struct incident_update *update, struct service_cost *co
 	if (outage->weight >= 1 && ms > 0)
 		live_outages_place(update, cost,
 				   cost->down_to_ms >= update->now_ms - cost->unplaced_ms);
+}
+
+/* When the last of a service's VIPs had started, or 0. Pacemaker cuts off the second's fraction. */
+static int64_t live_outages_find_vip_start(const struct path *path, uint32_t service)
+{
+	const struct cluster *c = path->cluster;
+	int64_t started_ms = 0;
+	PATH_FOREACH_LINK (route, path, service) {
+		const uint32_t vip = path_needed(path, route->to, HOP_VIP);
+		const uint32_t at = vip == PATH_NONE ? PATH_NONE : path_hop(path, vip)->at;
+		const size_t resource = at == PATH_NONE ? CLUSTER_NONE : c->vips[at].resource;
+		if (resource == CLUSTER_NONE)
+			continue;
+		for (size_t h = cluster_history_first(c, resource); h != CLUSTER_NONE;
+		     h = cluster_history_next(c, h)) {
+			const struct pcmk_history *history = &c->pacemaker->history[h];
+			for (size_t i = 0; i < history->operation_count; i++) {
+				const struct pcmk_operation *op = &history->operations[i];
+				if (same_text(op->task, "start"))
+					started_ms = MAX(started_ms,
+							 pcmk_done_ms(op) + CLOCK_SECOND_MS / 2);
+			}
+		}
+	}
+	return started_ms;
+}
+
+void live_outages_date_end(struct incident_update *update, struct service_cost *cost)
+{
+	const uint32_t service = path_service(update->problems->path, cost->service);
+	const struct request_meter_signs *signs =
+		request_meters_find_signs(update->history, cost->service);
+	if (service == PATH_NONE || cost->down_to_ms != update->now_ms || signs->served_ms == 0)
+		return;
+	const int64_t started_ms = live_outages_find_vip_start(update->problems->path, service);
+	/* Clients may find the address later, and that node's clock may be behind. */
+	const int64_t quiet_ms =
+		signs->lulls.used_ms > started_ms ? signs->lulls.to_ms : signs->read_ms;
+	const int64_t ended_ms = MIN(MAX(started_ms, quiet_ms), update->now_ms);
+	if (!incident_is_within(update, started_ms, update->hold_ms) ||
+	    started_ms <= cost->down_from_ms || signs->failed_ms > started_ms)
+		return;
+	struct downtime_edge *ended = &live_outages_get(update, cost->service)->time.ended;
+	if (ended->to_ms != update->now_ms)
+		return;
+	*ended = (struct downtime_edge){ MIN(ended->from_ms, ended_ms), ended_ms };
+	cost->failing_ms -= update->now_ms - ended_ms;
+	cost->down_to_ms = ended_ms;
 }
 
 void live_outages_place_share(struct incident_update *update, struct service_cost *cost)

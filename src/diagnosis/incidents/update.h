@@ -128,6 +128,10 @@ struct live_outage *live_outages_observe(struct incident_update *update, const c
 void live_outages_charge(struct incident_update *update, struct service_cost *cost,
 			 int64_t seen_ms);
 
+/* live_outages.c: a status shows a VIP's start seconds late, so an outage that it has just ended is
+ * cut back to that start. */
+void live_outages_date_end(struct incident_update *update, struct service_cost *cost);
+
 /* live_outages.c: adds the downtime that a share of failures has run up to the cost's outages. */
 void live_outages_place_share(struct incident_update *update, struct service_cost *cost);
 
