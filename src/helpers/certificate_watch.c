@@ -46,12 +46,15 @@ static const char *certificate_watch_name(const struct network_daemon *daemon, s
 
 /* A list of const char *, for the caller to free. Most daemons read /etc/NAME without an argument. */
 static struct vec certificate_watch_list_configs(const struct network_daemon *daemon,
-						 const char *name, struct arena *arena)
+						 const char *name,
+						 const struct remote_mounts *mounts,
+						 struct arena *arena)
 {
 	struct vec paths = { 0 };
 	for (size_t i = 0; i < daemon->configs.count; i++)
 		VEC_PUSH(&paths, const char *, daemon->configs.items[i]);
-	if (strpbrk(name, "/*?[{\\") == NULL && !profile_names_is_interpreter(name))
+	if (strpbrk(name, "/*?[{\\") == NULL && !profile_names_is_interpreter(name) &&
+	    !remote_mounts_contain(mounts, arena_printf(arena, "/etc/%s", name), arena))
 		output_glob(arena_printf(arena, "/etc/%s/{{,*.d/}*.{conf,cf,cnf},sites-enabled/*}",
 					 name),
 			    arena, &paths);
@@ -108,7 +111,8 @@ static uint64_t certificate_watch_scan(struct certificate_watch *watch,
 		const char *name = certificate_watch_name(&facts->daemons[i], arena);
 		if (name == NULL)
 			continue;
-		struct vec paths = certificate_watch_list_configs(&facts->daemons[i], name, arena);
+		struct vec paths =
+			certificate_watch_list_configs(&facts->daemons[i], name, mounts, arena);
 		VEC_FOREACH (const char *const, path, &paths) {
 			struct stat info;
 			if (remote_mounts_contain(mounts, *path, arena) || stat(*path, &info) == -1)

@@ -152,6 +152,7 @@ static void a_servers_certificate_warns_before_it_expires(UNUSED void **state)
 		{ 6 * CLOCK_DAY_MS, 993, SEVERITY_WARNING, "is about to expire" },
 		{ -CLOCK_DAY_MS, 993, SEVERITY_WARNING,
 		  "has expired; configured for dovecot on n1" },
+		{ -31 * CLOCK_DAY_MS, 993, SEVERITY_INFO, "has expired" },
 		{ -CLOCK_DAY_MS, 631, SEVERITY_OK, NULL },
 	};
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
@@ -188,12 +189,22 @@ static void an_expired_certificate_explains_only_those_who_complain_of_it(UNUSED
 	mail_end(&m);
 }
 
+static void a_certificate_that_expired_long_ago_can_still_be_the_cause(UNUSED void **state)
+{
+	struct mail m = mail_begin(-31 * CLOCK_DAY_MS, 993);
+	m.line = "imap-login: Disconnected: SSL_accept() failed: sslv3 alert certificate expired";
+	mail_poll(&m, 8);
+	assert_judged(&m.judged, PROBLEM_CERTIFICATE_ENDED, SEVERITY_CRITICAL, NULL);
+	mail_end(&m);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_logged_error_fails_each_backend_of_its_daemon),
 		cmocka_unit_test(a_servers_certificate_warns_before_it_expires),
 		cmocka_unit_test(an_expired_certificate_explains_only_those_who_complain_of_it),
+		cmocka_unit_test(a_certificate_that_expired_long_ago_can_still_be_the_cause),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

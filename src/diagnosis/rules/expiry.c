@@ -24,6 +24,9 @@
 /* Any renewal is overdue by then, or in the last tenth of a short life. */
 #define SOON_MS (7 * CLOCK_DAY_MS)
 
+/* Packages configure a certificate of their own, which expires unused if HAProxy ends TLS. */
+#define UNUSED_MS (30 * CLOCK_DAY_MS)
+
 static void expiry_add(struct rule_context *ctx, const char *instance,
 		       const struct expired_certificate *certificate)
 {
@@ -68,21 +71,25 @@ static bool expiry_is_due(const struct network_certificate *certificate, int64_t
 }
 
 /* A file proves no fault, so it explains only the backends whose servers complain of an expired
- * certificate: its daemon's own, and those that call it. */
-static void expiry_relate_backends(struct rule_context *ctx, uint32_t hop)
+ * certificate: its daemon's own, and those that call it. False: there are none. */
+static bool expiry_relate_backends(struct rule_context *ctx, uint32_t hop)
 {
 	const struct cluster *c = ctx->cluster;
+	bool has_complaint = false;
 	for (const struct cluster_service *s = c->services; s < c->services + c->service_count;
 	     s++) {
 		SERVICE_FOREACH_SERVER (server, c, s) {
 			const struct network_log *log = network_find_log(c, server);
 			const struct node_service *unit = service_behind(c, server);
 			if ((log != NULL && error_text_is_of_expiry(log->line)) ||
-			    (unit != NULL && error_text_is_of_expiry(unit->log_reason)))
+			    (unit != NULL && error_text_is_of_expiry(unit->log_reason))) {
 				path_relate(ctx->path, hops_get(ctx, HOP_BACKEND, s->backend),
 					    NEEDS, hop);
+				has_complaint = true;
+			}
 		}
 	}
+	return has_complaint;
 }
 
 /* The daemons and hosts that have one file, of which `first` expires first. */
@@ -147,8 +154,9 @@ static void expiry_add_of_daemons(struct rule_context *ctx, const struct expiry_
 	grade_note(p, GRADE_UNCONFIRMED);
 	VEC_FOREACH (const char *const, host, &users->hosts)
 		rules_concern(ctx, p, ENTITY_NODE, *host);
-	if (has_expired)
-		expiry_relate_backends(ctx, p->hop);
+	const bool has_complaint = has_expired && expiry_relate_backends(ctx, p->hop);
+	if (!has_complaint && ctx->now_ms - until_ms > UNUSED_MS)
+		grade_note(p, GRADE_HARMLESS);
 }
 
 static void expiry_check_daemons(struct rule_context *ctx, const struct network_facts *facts)
