@@ -14,7 +14,7 @@
 
 /* In these, "%d" stands for a number and "%s" for a name, which change with each record. */
 #define CONNECT   "connect from %s.example.com[10.0.0.%d]"
-#define HANG_UP   "lost connection after AUTH from %s.example.net[192.0.2.%d]"
+#define TIMEOUT   "timeout after AUTH from %s.example.net[192.0.2.%d]"
 #define GUESS     "warning: %s.example.net[192.0.2.%d]: SASL LOGIN authentication failed: x"
 #define PIPELINED "improper command pipelining after CONNECT from %s[10.0.0.%d]: PROXY TCP4"
 #define LOOKUP    "warning: mysql:/etc/postfix/%s.cf: table lookup problem %d"
@@ -75,12 +75,12 @@ static struct log_tally_result play(int seconds, const char *first, const char *
 
 static void a_new_error_counts_whatever_its_level(UNUSED void **state)
 {
-	assert_null(play(60, HANG_UP, NULL).text);
-	const struct log_tally_result result = play(20, HANG_UP, PIPELINED);
+	assert_null(play(60, TIMEOUT, NULL).text);
+	const struct log_tally_result result = play(20, TIMEOUT, PIPELINED);
 	assert_non_null(strstr(result.text, "improper command pipelining"));
 	assert_int_equal(result.count, 38);
 	assert_in_range(result.rate, 1800, 2300);
-	assert_null(play(61, HANG_UP, NULL).text);
+	assert_null(play(61, TIMEOUT, NULL).text);
 	assert_int_equal(play(1, NULL, NULL).count, 38);
 }
 
@@ -103,10 +103,35 @@ static void guessed_passwords_never_count(UNUSED void **state)
 			 18);
 }
 
+static void clients_that_hang_up_never_count(UNUSED void **state)
+{
+	static const char *const lines[] = {
+		"[Warning] Aborted connection %d to db: 'nova' (Got an error reading packets)",
+		"[warning] <0.%d.0> client unexpectedly closed TCP connection",
+		"LOG:  could not receive data from client: Connection reset by peer",
+		"lost connection after EHLO from %s.example.net[192.0.2.%d]",
+	};
+	play(60, NULL, NULL);
+	for (size_t i = 0; i < ARRAY_SIZE(lines); i++)
+		assert_int_equal(play(20, lines[i], NULL).count, 0);
+	assert_int_equal(
+		play(10, "[Warning] Aborted connection %d (Too many connections)", NULL).count, 18);
+}
+
+static void a_clients_words_are_no_known_error(UNUSED void **state)
+{
+	assert_true(log_kind_is_known_error(DENIED));
+	assert_true(log_kind_is_known_error("FATAL:  sorry, too many clients already"));
+	assert_false(log_kind_is_known_error("non-SMTP command from x[192.0.2.1]: out of memory"));
+	assert_false(log_kind_is_known_error("Disconnected: user=<No space left>"));
+	assert_false(log_kind_is_known_error("FATAL:  database \"ENOSPC\" does not exist"));
+	assert_false(log_kind_is_known_error(NULL));
+}
+
 static void an_idle_daemon_has_not_shown_its_usual_complaints(UNUSED void **state)
 {
 	now_ms += CLOCK_HOUR_MS;
-	assert_int_equal(play(10, HANG_UP, NULL).count, 0);
+	assert_int_equal(play(10, TIMEOUT, NULL).count, 0);
 	assert_int_equal(play(2, FATAL, NULL).count, 2);
 }
 
@@ -114,11 +139,11 @@ static void a_complaint_that_comes_and_goes_becomes_usual(UNUSED void **state)
 {
 	for (int i = 0; i < 3; i++) {
 		play(70, NULL, NULL);
-		add(HANG_UP);
+		add(TIMEOUT);
 		add(FATAL);
 	}
 	play(70, NULL, NULL);
-	assert_int_equal(play(10, HANG_UP, NULL).count, 0);
+	assert_int_equal(play(10, TIMEOUT, NULL).count, 0);
 	assert_int_equal(play(10, FATAL, NULL).count, 18);
 }
 
@@ -148,8 +173,8 @@ static void an_error_of_the_first_records_is_new_after_an_hour_without_it(UNUSED
 
 static void a_flood_of_kinds_does_not_make_a_usual_one_new(UNUSED void **state)
 {
-	play(60, HANG_UP, NULL);
-	assert_int_equal(play(1000, HANG_UP, "unknown command %s %s").count, 0);
+	play(60, TIMEOUT, NULL);
+	assert_int_equal(play(1000, TIMEOUT, "unknown command %s %s").count, 0);
 }
 
 static void the_quote_has_no_secret_or_mail_address(UNUSED void **state)
@@ -188,6 +213,8 @@ int main(void)
 		TEST(a_new_error_counts_whatever_its_level),
 		TEST(a_session_counts_once_and_the_cause_is_quoted),
 		TEST(guessed_passwords_never_count),
+		TEST(clients_that_hang_up_never_count),
+		TEST(a_clients_words_are_no_known_error),
 		TEST(an_idle_daemon_has_not_shown_its_usual_complaints),
 		TEST(a_complaint_that_comes_and_goes_becomes_usual),
 		TEST(a_fault_that_recurs_stays_new),

@@ -108,6 +108,25 @@ static void a_new_bot_is_no_alarm(UNUSED void **state)
 	}
 }
 
+static void without_usual_successes_only_a_majority_or_a_known_error_counts(UNUSED void **state)
+{
+	static const struct {
+		int64_t rate; /* at 10 sessions a second */
+		bool is_known;
+		int64_t failed;
+	} rows[] = { { 3000, false, 0 }, { 3000, true, 6 }, { 9000, false, 18 } };
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct logged_errors errors = { 0 };
+		const struct logged_reading reading = { .ms = POLL_MS,
+							.sessions = 20,
+							.log = 1,
+							.rate = rows[i].rate,
+							.is_single = true,
+							.is_known = rows[i].is_known };
+		assert_int_equal(logged_errors_add(&errors, &reading).failed, rows[i].failed);
+	}
+}
+
 static void a_known_error_counts_even_if_a_pool_only_now_opens_sessions(UNUSED void **state)
 {
 	struct site site = begin(1, 0.05);
@@ -142,6 +161,7 @@ int main(void)
 		cmocka_unit_test(retries_hide_no_fault),
 		cmocka_unit_test(a_few_errors_are_no_alarm),
 		cmocka_unit_test(a_new_bot_is_no_alarm),
+		cmocka_unit_test(without_usual_successes_only_a_majority_or_a_known_error_counts),
 		cmocka_unit_test(a_known_error_counts_even_if_a_pool_only_now_opens_sessions),
 		cmocka_unit_test(a_lost_log_is_no_recovery),
 		cmocka_unit_test(earlier_errors_do_not_count_at_the_first_reading),

@@ -9,7 +9,7 @@
 
 #include "model/cluster.h"
 #include "model/network/network.h"
-#include "model/units/error_text.h"
+#include "model/units/log_kind.h"
 
 /* The recent sessions of the daemon's other ports, and those from other HAProxys. */
 static double server_logs_count_others(const struct history *history, const struct cluster *c,
@@ -42,7 +42,7 @@ static struct logged_outcome server_logs_read(const struct history *history,
 			1 + (uint64_t)(log - network_host_of_node(c, server->node)->facts->logs);
 		reading.count = log->count;
 		reading.rate = log->rate;
-		reading.is_known = error_text_kind(log->line) != REASON_UNKNOWN;
+		reading.is_known = log_kind_is_known_error(log->line);
 		if (log->line != NULL)
 			reading.others = server_logs_count_others(history, c, server, log);
 	}

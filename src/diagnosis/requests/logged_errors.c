@@ -20,6 +20,9 @@
 #define MISSING_LEAST 0.2
 #define MISSING_MOST  0.9
 
+/* While the usual successes are unknown, as in a single check, a smaller share may be a bot's. */
+#define UNPROVEN_SHARE 0.5
+
 /* A session and its error reach holter by different ways, up to this time apart. */
 #define LAG_MS 2000
 
@@ -39,7 +42,7 @@ static double logged_errors_count(const struct logged_errors *state, const struc
 static bool logged_errors_may_be_of_bots(const struct logged_errors *state)
 {
 	if (state->usual_successes < RECENT_SESSIONS)
-		return false;
+		return state->errors < UNPROVEN_SHARE * state->sessions;
 	const double due = state->ms * state->usual_successes / state->usual_ms;
 	const double by_chance = 3 * sqrt(due + state->errors / 4);
 	const double missing = due - (state->sessions - state->errors);

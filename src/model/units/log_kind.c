@@ -6,9 +6,12 @@
 #include "model/units/log_kind.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/attr.h"
+#include "base/text.h"
 #include "model/units/error_text.h"
 #include "model/units/log_privacy.h"
 
@@ -49,4 +52,31 @@ const char *log_kind_make_shape(const char *text, enum log_kind_match match, str
 		text += variable > 0 ? variable : len;
 	}
 	return out->data;
+}
+
+bool log_kind_is_known_error(const char *text)
+{
+	char own[256];
+	snprintf(own, sizeof(own), "%s", text_or(text, ""));
+	const char *from = strstr(own, " from ");
+	own[from == NULL ? strlen(own) : (size_t)(from - own)] = '\0';
+	own[strcspn(own, "<'\"")] = '\0';
+	return error_text_kind(own) != REASON_UNKNOWN;
+}
+
+bool log_kind_is_hang_up(const char *text)
+{
+	static const char *const phrases[] = {
+		"Aborted connection ", /* MariaDB and MySQL */
+		"could not receive data from client", /* PostgreSQL, as the next two */
+		"could not send data to client",
+		"unexpected EOF on client connection",
+		"client unexpectedly closed TCP connection", /* RabbitMQ */
+		"lost connection after ", /* Postfix */
+	};
+	for (size_t i = 0; i < ARRAY_SIZE(phrases); i++) {
+		if (strstr(text, phrases[i]) != NULL)
+			return true;
+	}
+	return false;
 }

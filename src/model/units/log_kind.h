@@ -5,6 +5,8 @@
 
 #pragma once
 
+#include <stdbool.h>
+
 #include "base/bytes.h"
 
 enum log_kind_match {
@@ -14,3 +16,10 @@ enum log_kind_match {
 
 /* Replaces the content of `out` with what all records of this kind have in common. Returns that. */
 const char *log_kind_make_shape(const char *text, enum log_kind_match match, struct bytes *out);
+
+/* Whether a text, which may be NULL, has a well-known error (error_text_kind()) in the daemon's own
+ * words: before anything that it may be quoting from a client. */
+bool log_kind_is_known_error(const char *text);
+
+/* Whether a text only says that a client has left without a goodbye. */
+bool log_kind_is_hang_up(const char *text);

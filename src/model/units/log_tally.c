@@ -39,7 +39,8 @@ static enum log_tally_grade log_tally_grade_text(const char *text)
 		return LOG_TALLY_KNOWN;
 	if (error_text_rank(text) >= ERROR_RANK_STRONG)
 		return LOG_TALLY_ERROR;
-	if (error_text_is_chatter(text))
+	/* A client that restarts drops its whole pool, and opens as many new sessions. */
+	if (error_text_is_chatter(text) || log_kind_is_hang_up(text))
 		return LOG_TALLY_HARMLESS;
 	if (error_text_is_warning(text))
 		return LOG_TALLY_WARNING;
