@@ -59,6 +59,7 @@ struct network_hosts {
 	bool has_changed; /* see network_hosts_take_change() */
 	bool has_nodes; /* the hosts without a HAProxy were added */
 	bool has_followed; /* a snapshot */
+	bool lacks_tcp; /* a one-shot command has seen that no backend is in TCP mode */
 	struct watched_host *early; /* see network_hosts_start_early(); or NULL */
 	struct section *silence; /* shown for a host that owes a report */
 };
@@ -260,6 +261,8 @@ static void network_hosts_prepare(void *owner)
 		     all->hosts->count == 1 ? "\nalone" : "");
 	if (all->database_login)
 		bytes_append_string(&subject, "\ndatabase-login");
+	if (all->lacks_tcp)
+		bytes_append_string(&subject, "\nno-tcp");
 	if (all->scheduler->timeout_ms > 0)
 		bytes_printf(&subject, "\ntimeout=%" PRId64, all->scheduler->timeout_ms);
 	inventory_recall_host(inventory_file_get(all->inventory), host->query.target, &subject);
@@ -357,6 +360,7 @@ void network_hosts_add(struct network_hosts *all, const struct discovered *item)
 	struct utsname here;
 	if (source->section != SECTION_HAPROXY)
 		return;
+	all->lacks_tcp = false;
 	network_hosts_drop_early(all);
 	if ((source->kind == SOURCE_UNIX || source->kind == SOURCE_SSH) &&
 	    strchr(source->target, '\n') == NULL)
@@ -459,9 +463,32 @@ static bool network_hosts_has_vips(const struct snapshot *snapshot)
 	return snapshot->cib != NULL && snapshot->cib->data.cib->address_count > 0;
 }
 
+/* An HAProxy that has not been read, or is still being searched for, may have one. */
+static bool network_hosts_may_have_tcp_server(const struct snapshot *snapshot)
+{
+	for (size_t i = 0; i < snapshot->source_count; i++) {
+		const struct snapshot_source *source = &snapshot->sources[i];
+		if (source->section_kind != SECTION_HAPROXY ||
+		    visibility_of(source) == VISIBILITY_ABSENT)
+			continue;
+		if (source->section == NULL)
+			return true;
+		const struct haproxy *haproxy = source->section->data.haproxy;
+		for (size_t k = 0; k < haproxy->row_count; k++) {
+			const struct hap_row *row = &haproxy->rows[k];
+			if (row->type == HAP_SERVER && row->numbers[HAP_HRSP_5XX] < 0)
+				return true;
+		}
+	}
+	return false;
+}
+
 static void network_hosts_follow(void *user, const struct snapshot *snapshot)
 {
 	struct network_hosts *all = user;
+	/* A helper keeps its arguments, and a site that is watched for long can get such a backend. */
+	all->lacks_tcp =
+		all->scheduler->polling.once && !network_hosts_may_have_tcp_server(snapshot);
 	network_hosts_add_servers(all, snapshot);
 	if (!all->has_nodes && network_hosts_has_vips(snapshot))
 		network_hosts_add_nodes(all);

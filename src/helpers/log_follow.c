@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/files/same_file.h"
 #include "base/hidden_args.h"
+#include "base/text.h"
 #include "helpers/log_access.h"
 #include "helpers/log_text.h"
 #include "model/excerpt.h"
@@ -24,9 +25,11 @@
 #define READ_SIZE    ((size_t)128 << 10)
 #define LINE_LEN_MAX 1000
 
-/* The pauses after a journal has exceeded that limit, and after a log was unreadable. */
+/* The pauses after a journal has exceeded that limit, and after it was unreadable. Each retry
+ * starts a process, and missing rights do not come back by themselves. */
 #define FLOOD_PAUSE_MS 5000
-#define RETRY_MS       CLOCK_MINUTE_MS
+#define RETRY_FIRST_MS CLOCK_MINUTE_MS
+#define RETRY_LAST_MS  (10 * CLOCK_MINUTE_MS)
 
 /* Moves the complete lines into the log. The times in a file can be of any zone. */
 static void log_follow_split(struct log_follow *follow, struct log_read *log)
@@ -54,9 +57,29 @@ static void log_follow_split(struct log_follow *follow, struct log_read *log)
 	}
 }
 
-static void log_follow_read_file(struct log_follow *follow, struct log_read *log)
+/* Appends a file's text from an offset to its end. Of a flood, it takes the last whole lines: a
+ * fragment would be a new kind of record, and could hold a secret without the key that masks it. */
+static void log_follow_append(struct log_follow *follow, int fd, off_t from, off_t end,
+			      struct arena *arena)
+{
+	const size_t size = MIN((size_t)(end - from), READ_SIZE);
+	char *data = arena_alloc(arena, size + 1);
+	const ssize_t got = pread(fd, data, size, end - (off_t)size);
+	const size_t len = (size_t)MAX(got, 0);
+	const char *start = data;
+	if (size == READ_SIZE) {
+		bytes_reset(&follow->text);
+		start = text_or(memchr(data, '\n', len), data + len);
+	}
+	bytes_append(&follow->text, start, len - (size_t)(start - data));
+}
+
+static void log_follow_read_file(struct log_follow *follow, int64_t deadline_ms,
+				 struct log_read *log)
 {
 	struct stat now;
+	if (follow->stage == LOG_FOLLOW_PAST && clock_mono_ms() >= deadline_ms)
+		return;
 	const int fd = log_access_open(follow->name);
 	follow->is_readable = fd != -1 && fstat(fd, &now) == 0;
 	if (follow->is_readable && follow->stage == LOG_FOLLOW_PAST) {
@@ -66,12 +89,8 @@ static void log_follow_read_file(struct log_follow *follow, struct log_read *log
 	} else if (follow->is_readable) {
 		const bool is_rotated =
 			!same_file(&now, &follow->file) || now.st_size < follow->file.st_size;
-		const off_t from =
-			MAX(is_rotated ? 0 : follow->file.st_size, now.st_size - (off_t)READ_SIZE);
-		const size_t size = (size_t)(now.st_size - from);
-		char *data = arena_alloc(log->arena, size + 1);
-		const ssize_t len = pread(fd, data, size, from);
-		bytes_append(&follow->text, data, (size_t)MAX(len, 0));
+		log_follow_append(follow, fd, is_rotated ? 0 : follow->file.st_size, now.st_size,
+				  log->arena);
 		follow->file = now;
 		log_follow_split(follow, log);
 		bytes_truncate(&follow->text, MIN(follow->text.len, LINE_LEN_MAX));
@@ -128,8 +147,10 @@ static void log_follow_end_stage(struct log_follow *follow)
 	const bool is_cut = !follow->job.is_complete;
 	const bool is_live = follow->stage == LOG_FOLLOW_LIVE;
 	follow->is_readable = (output_end(&follow->job, NULL) && !is_live) || is_cut;
+	const int64_t longer_ms = MAX(2 * follow->retry_ms, RETRY_FIRST_MS);
+	follow->retry_ms = follow->is_readable ? 0 : MIN(longer_ms, RETRY_LAST_MS);
 	if (!follow->is_readable)
-		follow->due_ms = clock_mono_ms() + RETRY_MS;
+		follow->due_ms = clock_mono_ms() + follow->retry_ms;
 	else if (is_live)
 		follow->due_ms = clock_mono_ms() + FLOOD_PAUSE_MS;
 	else
@@ -158,7 +179,7 @@ static void log_follow_read_journal(struct log_follow *follow, int64_t deadline_
 void log_follow_read(struct log_follow *follow, int64_t deadline_ms, struct log_read *log)
 {
 	if (follow->form == LOG_FILE)
-		log_follow_read_file(follow, log);
+		log_follow_read_file(follow, deadline_ms, log);
 	else
 		log_follow_read_journal(follow, deadline_ms, log);
 }

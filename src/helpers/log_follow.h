@@ -26,6 +26,7 @@ struct log_follow {
 	enum log_follow_stage stage;
 	bool is_readable;
 	int64_t due_ms; /* monotonic: the end of a pause */
+	int64_t retry_ms; /* the last pause after a failure; 0: it has been read since */
 	struct bytes text; /* read, but not split yet */
 	struct output_job job; /* journalctl */
 	size_t sampled; /* bytes of its output */
@@ -35,7 +36,8 @@ struct log_follow {
 };
 
 /* Appends the lines since the last call to `log`, whose `from_ms` is where the sample begins. Each has
- * a time. It waits for the sample until a monotonic deadline, and never for new lines. */
+ * a time. It works on the sample until a monotonic deadline, and never waits for new lines. */
 void log_follow_read(struct log_follow *follow, int64_t deadline_ms, struct log_read *log);
 
+/* Ends its program. Another read continues where this one has stopped. */
 void log_follow_done(struct log_follow *follow);

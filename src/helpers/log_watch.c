@@ -24,8 +24,9 @@
 #define LOGS_MAX   16
 #define QUOTE_SIZE 400
 
-/* A single check needs the samples in the first document, but they also delay its heartbeat. */
-#define SAMPLES_MS 700
+/* A single check needs the samples in the first document. Later, they delay the heartbeat. */
+#define FIRST_SAMPLES_MS 700
+#define LATER_SAMPLES_MS 100
 
 /* Programs on a host without haproxy.cfg that HAProxy rarely reaches in TCP mode. */
 #define UNLIKELY "ssh|systemd|rpc|pcsd|nginx|apache2|httpd|haproxy|pacemaker|corosync"
@@ -90,11 +91,15 @@ static struct watched_log *log_watch_get(struct log_watch *watch, enum log_form 
 	return log;
 }
 
-static void log_watch_forget_old(struct log_watch *watch)
+/* Nothing drains the journalctl of a log that this round has skipped. A blocked one would keep
+ * deleted journal files open. */
+static void log_watch_release(struct log_watch *watch, int64_t round_ms)
 {
 	struct watched_log *logs = watch->logs.items;
 	for (size_t i = watch->logs.count; i-- > 0;) {
-		if (clock_mono_ms() - logs[i].wanted_ms < LOG_TALLY_PAST_MS)
+		if (logs[i].wanted_ms < round_ms)
+			log_follow_done(&logs[i].follow);
+		if (round_ms - logs[i].wanted_ms < LOG_TALLY_PAST_MS)
 			continue;
 		log_watch_drop(&logs[i]);
 		logs[i] = logs[--watch->logs.count];
@@ -104,7 +109,8 @@ static void log_watch_forget_old(struct log_watch *watch)
 struct log_watch_round {
 	struct log_watch *watch;
 	struct arena *arena;
-	int64_t deadline_ms;
+	int64_t journals_ms; /* monotonic deadlines for samples */
+	int64_t files_ms; /* later, so that a slow journal leaves time for them */
 	struct vec reports; /* struct network_log */
 };
 
@@ -113,7 +119,8 @@ static void log_watch_read(const struct log_watch_round *round, struct watched_l
 	struct log_read read = { .arena = arena_new(),
 				 .from_ms = clock_wall_ms() - LOG_TALLY_PAST_MS };
 	struct vec records = { 0 };
-	log_follow_read(&log->follow, round->deadline_ms, &read);
+	log_follow_read(&log->follow,
+			log->follow.form == LOG_FILE ? round->files_ms : round->journals_ms, &read);
 	log_record_split(&read.lines, NULL, read.arena, &records);
 	VEC_FOREACH (const struct log_record, record, &records)
 		log_tally_add(log->tally, record, read.arena);
@@ -161,7 +168,15 @@ static void log_watch_add_daemon(struct log_watch_round *round, const struct hos
 void log_watch_report(struct log_watch *watch, const struct host_scan *scan, struct arena *arena,
 		      struct network_facts *facts)
 {
-	struct log_watch_round round = { watch, arena, clock_mono_ms() + SAMPLES_MS, { 0 } };
+	if (watch->is_off)
+		return;
+	const int64_t begun_ms = clock_mono_ms();
+	const int64_t limit_ms = watch->has_reported ? LATER_SAMPLES_MS : FIRST_SAMPLES_MS;
+	struct log_watch_round round = { .watch = watch,
+					 .arena = arena,
+					 .journals_ms = begun_ms + limit_ms,
+					 .files_ms = begun_ms + 2 * limit_ms };
+	watch->has_reported = true;
 	for (size_t i = 0; i < facts->daemon_count; i++) {
 		const struct network_daemon *daemon = &facts->daemons[i];
 		size_t k = 0;
@@ -171,7 +186,7 @@ void log_watch_report(struct log_watch *watch, const struct host_scan *scan, str
 		if (k < daemon->socket_count)
 			log_watch_add_daemon(&round, scan, daemon);
 	}
-	log_watch_forget_old(watch);
+	log_watch_release(watch, begun_ms);
 	facts->log_count = round.reports.count;
 	facts->logs = vec_give(&round.reports, sizeof(*facts->logs), arena);
 }

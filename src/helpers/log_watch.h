@@ -10,6 +10,8 @@
 
 /* Zero-initialize it. */
 struct log_watch {
+	bool is_off; /* the site has no TCP backend */
+	bool has_reported;
 	struct vec logs;
 };
 

@@ -65,6 +65,8 @@ static bool network_answer_read_arguments(struct network_watch *w)
 			w->keepalived.alone = true;
 		else if (strcmp(word, "database-login") == 0)
 			w->services.datastores.may_log_in = true;
+		else if (strcmp(word, "no-tcp") == 0)
+			w->services.logs.is_off = true;
 		else if (text_has_prefix(word, "timeout="))
 			deadline_set_timeout(word + strlen("timeout="));
 		else if (text_has_prefix(word, "daemon="))

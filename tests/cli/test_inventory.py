@@ -9,9 +9,10 @@ import subprocess
 import promises
 import stored
 from cli_case import holter_argv, main
-from do_case import NAMED_NETWORK, Do
+from do_case import NAMED_HOST, NAMED_NETWORK, Do
 
 RUNNING = "daemon\tq\trunning\nunit\tq.service\tnone\nsocket\t*\t8101\tany\n"
+ADDRESS = '<instance_attributes id="a"><nvpair id="b" name="ip" value="192.0.2.9"/></instance_attributes>'
 FAILED = "daemon\tq\tfailed\nunit\tq.service\tnone\nsetup\tremains\n"
 
 
@@ -76,6 +77,16 @@ class Inventory(Do):
         self.assertIn("unit=q.service", self.get("asked"))
         self.assertNotEqual(done.returncode, 0)
         self.assertNotIn("systemctl restart", done.stdout)
+
+    def test_a_check_spares_the_logs_only_without_tcp_backends(self):
+        self.put("bin/ssh", NAMED_HOST.replace("*network*) ;;", '*network*) echo "$@" >>"$LAB/asked" ;;'), 0o755)
+        self.put("bin/cibadmin", self.get("bin/cibadmin").replace('type="IPaddr2"/>', f'provider="heartbeat" type="IPaddr2">{ADDRESS}</primitive>'), 0o755)
+        for haproxy, is_spared in ("off", True), (f"lb=unix:{self.lab}/haproxy.sock", False):
+            self.put("asked")
+            promises.run(self, "check", "--pacemaker=ssh:n1", "--corosync=off", f"--haproxy={haproxy}")
+            asked = self.get("asked").replace('"', "").replace("'", "").replace("\\", "")
+            self.assertIn("network", asked)
+            self.assertEqual("no-tcp" in asked, is_spared, asked)
 
     def test_saved_files_get_no_links(self):
         self.put("saved.csv", self.balancer.stats.replace("app1", "lb1"))

@@ -159,6 +159,21 @@ class LoggedErrors(reader_case.Case):
         self.start_site(mode="http")
         self.assertNotIn("followed-log", self.watch("socket=/run/haproxy.sock")("\ndeclared smtp"))
 
+    def test_no_log_is_read_for_a_site_without_tcp_backends(self):
+        self.start_site()
+        self.assertIn("followed-log", self.watch()())
+        self.assertNotIn("followed-log", self.watch("no-tcp")())
+
+    def test_a_flood_is_read_from_the_start_of_a_line(self):
+        self.start_site()
+        read = self.watch()
+        read("followed-log 0 0 \n")
+        # The last 128 KiB begin in the middle of the secret.
+        rest = "hunter2 No space left\n" + "ERROR: no table\n" * 5
+        flood = self.write("flood", "password=x" + rest + "\n" * (128 * 1024 - len(rest)))
+        self.sh(f"cd /var/log; cp {flood} new; mv new mail.log")
+        self.assertRegex(read("followed-log 3 "), r"followed-log 3 \d+ ERROR: no table\n")
+
     def test_a_servers_certificate_is_found_in_its_configuration(self):
         self.make_certificate()
         self.sh("""cd /mnt; cp cert ca.pem; cp cert old.pem; mkdir upper work; mount -t overlay -o lowerdir=/etc,upperdir=upper,workdir=work none /etc
