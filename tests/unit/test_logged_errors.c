@@ -18,6 +18,8 @@ struct site {
 	struct logged_reading reading;
 	int64_t late;
 	int64_t failed;
+	bool has_other_port; /* which gets the bots, and twice the clients */
+	bool is_unproven;
 };
 
 static bool happens(struct site *site, double chance)
@@ -32,12 +34,15 @@ static enum severity play(struct site *site, int seconds, double clients, double
 	enum severity worst = SEVERITY_OK;
 	for (int poll = 0; poll < seconds * 1000 / POLL_MS; poll++) {
 		int64_t sessions = 0;
+		site->reading.others = 0;
 		site->reading.count += site->late;
 		site->late = 0;
 		for (int ms = 0; ms < POLL_MS; ms += 5) {
 			const bool is_client = happens(site, clients / 200);
 			const bool is_bot = happens(site, bots / 200);
-			sessions += is_client + is_bot;
+			sessions += is_client + (is_bot && !site->has_other_port);
+			if (site->has_other_port)
+				site->reading.others += is_bot + happens(site, clients / 100);
 			*(ms < POLL_MS / 2 ? &site->reading.count : &site->late) +=
 				is_bot + (is_client && happens(site, share));
 		}
@@ -49,7 +54,8 @@ static enum severity play(struct site *site, int seconds, double clients, double
 		share_detector_add(
 			&site->detector,
 			(struct request_sum){ outcome.failed, sessions - outcome.unknown, POLL_MS },
-			&(struct share_rules){ .suspect = SHARE_CRAWLER });
+			&(struct share_rules){ .suspect = SHARE_CRAWLER,
+					       .is_unproven = site->is_unproven });
 		worst = severity_worse(worst, site->detector.verdict.level);
 	}
 	return worst;
@@ -108,6 +114,34 @@ static void a_new_bot_is_no_alarm(UNUSED void **state)
 	}
 }
 
+static void a_bot_on_another_port_of_the_daemon_is_no_alarm(UNUSED void **state)
+{
+	static const double rates[] = { 0.5, 1, 3, 6, 30 };
+	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+		struct site site = { .seed = seed,
+				     .reading = { .ms = POLL_MS, .log = 1 },
+				     .has_other_port = true };
+		play(&site, 120, 1, 0, 0);
+		assert_true(play(&site, 600, 1, 0, rates[seed % ARRAY_SIZE(rates)]) <
+			    SEVERITY_WARNING);
+	}
+}
+
+static void an_error_that_may_be_harmless_is_a_warning_until_it_ends(UNUSED void **state)
+{
+	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+		struct site site = begin(seed, 6);
+		site.is_unproven = true;
+		assert_int_equal(play(&site, 16, 6, 1, 0), SEVERITY_WARNING);
+		for (int i = 0; i < 30; i++) {
+			assert_int_equal(play(&site, 2, 6, 1, 0), SEVERITY_WARNING);
+			assert_false(site.detector.verdict.is_total);
+		}
+		play(&site, 30, 6, 0, 0);
+		assert_int_equal(play(&site, 60, 6, 0, 0), SEVERITY_OK);
+	}
+}
+
 static void without_usual_successes_only_a_majority_or_a_known_error_counts(UNUSED void **state)
 {
 	static const struct {
@@ -161,6 +195,8 @@ int main(void)
 		cmocka_unit_test(retries_hide_no_fault),
 		cmocka_unit_test(a_few_errors_are_no_alarm),
 		cmocka_unit_test(a_new_bot_is_no_alarm),
+		cmocka_unit_test(a_bot_on_another_port_of_the_daemon_is_no_alarm),
+		cmocka_unit_test(an_error_that_may_be_harmless_is_a_warning_until_it_ends),
 		cmocka_unit_test(without_usual_successes_only_a_majority_or_a_known_error_counts),
 		cmocka_unit_test(a_known_error_counts_even_if_a_pool_only_now_opens_sessions),
 		cmocka_unit_test(a_lost_log_is_no_recovery),

@@ -11,41 +11,60 @@
 #include "model/network/network.h"
 #include "model/units/log_kind.h"
 
-/* The recent sessions of the daemon's other ports, and those from other HAProxys. */
+static double server_logs_count_sessions(const struct history_row *row, int64_t ms)
+{
+	return (double)MAX(row->session_rate, 0) * (double)ms / 1e6;
+}
+
+/* Identifies the log among those of the server's node. 0: none is followed. */
+static uint64_t server_logs_find_id(const struct cluster *c, const struct cluster_proxy *server)
+{
+	const struct network_log *log = network_find_log(c, server);
+	return log == NULL
+		       ? 0
+		       : 1 + (uint64_t)(log - network_host_of_node(c, server->node)->facts->logs);
+}
+
+/* The sessions of the daemon's other ports, and those from other HAProxys. */
 static double server_logs_count_others(const struct history *history, const struct cluster *c,
 				       const struct cluster_proxy *server,
-				       const struct network_log *log)
+				       const struct logged_reading *reading)
 {
 	const struct cluster_node *node = &c->nodes[server->node];
 	double sessions = 0;
 	for (size_t i = 0; i < node->server_count; i++) {
 		const struct cluster_proxy *other = &c->proxies[node->servers[i]];
-		if (other != server && network_find_log(c, other) == log)
-			sessions += history->by_proxy[node->servers[i]]->trail.logged.sessions;
+		const struct history_row *row = history->by_proxy[node->servers[i]];
+		/* A search for each pair of a node's servers would be slow. */
+		const uint64_t last = row->trail.logged.log;
+		if (other != server &&
+		    (last != 0 ? last : server_logs_find_id(c, other)) == reading->log)
+			sessions += server_logs_count_sessions(row, reading->ms);
 	}
 	return sessions;
 }
 
 static struct logged_outcome server_logs_read(const struct history *history,
 					      const struct cluster *c,
-					      const struct cluster_proxy *server, int64_t ms)
+					      const struct cluster_proxy *server,
+					      struct request_increase *more)
 {
+	const int64_t ms = more->ms;
 	struct history_row *row = history->by_proxy[server - c->proxies];
 	const struct network_log *log = network_find_log(c, server);
 	struct logged_reading reading = {
 		.ms = ms,
 		.is_single = !history->is_continuous,
-		.sessions = (double)MAX(row->session_rate, 0) * (double)ms / 1e6,
+		.sessions = server_logs_count_sessions(row, ms),
 	};
 	if (log != NULL) {
-		reading.log =
-			1 + (uint64_t)(log - network_host_of_node(c, server->node)->facts->logs);
+		reading.log = server_logs_find_id(c, server);
 		reading.count = log->count;
 		reading.rate = log->rate;
 		reading.is_known = log_kind_is_known_error(log->line);
-		if (log->line != NULL)
-			reading.others = server_logs_count_others(history, c, server, log);
+		reading.others = server_logs_count_others(history, c, server, &reading);
 	}
+	more->has_known_error |= reading.is_known;
 	const struct logged_outcome outcome = logged_errors_add(&row->trail.logged, &reading);
 	if (outcome.failed > 0) {
 		row->trail.failure_score += (double)outcome.failed;
@@ -62,8 +81,7 @@ void server_logs_count(const struct history *history, const struct cluster *clus
 	struct logged_outcome sum = { 0 };
 	for (const struct cluster_proxy *server = backend->proxy - backend->servers;
 	     server < backend->proxy; server++) {
-		const struct logged_outcome one =
-			server_logs_read(history, cluster, server, more->ms);
+		const struct logged_outcome one = server_logs_read(history, cluster, server, more);
 		sum.failed += one.failed;
 		sum.unknown += one.unknown;
 	}

@@ -26,16 +26,13 @@
 /* A session and its error reach holter by different ways, up to this time apart. */
 #define LAG_MS 2000
 
-/* A log does not say which port an error is about, so a daemon's servers share them by sessions. */
 static double logged_errors_count(const struct logged_errors *state, const struct logged_reading *r)
 {
 	const double by_rate = (double)r->rate * (double)r->ms / 1e6;
 	/* A reader that starts anew counts its sample of the past, too. */
 	const bool continues = r->log == state->log && r->count >= state->count && !r->is_single;
-	const double errors =
-		continues ? fmin((double)(r->count - state->count), 4 * by_rate + ERRORS_LEAST)
-			  : by_rate;
-	return errors * state->sessions / fmax(state->sessions + r->others, 1e-9);
+	return continues ? fmin((double)(r->count - state->count), 4 * by_rate + ERRORS_LEAST)
+			 : by_rate;
 }
 
 /* A bot's errors come with sessions of its own, while a fault takes successes away. */
@@ -60,9 +57,12 @@ struct logged_outcome logged_errors_add(struct logged_errors *state, const struc
 {
 	if (r->log == 0 && state->is_failing)
 		return (struct logged_outcome){ .unknown = llround(r->sessions) };
-	const double kept = exp(-fmin((double)r->ms / RECENT_MS, r->sessions / RECENT_SESSIONS));
+	/* A log does not say which port an error is about. Bots on one port must not look like a fault
+	 * on another, so the daemon is judged as a whole. */
+	const double sessions = r->sessions + r->others;
+	const double kept = exp(-fmin((double)r->ms / RECENT_MS, sessions / RECENT_SESSIONS));
 	state->ms = state->ms * kept + (double)r->ms;
-	state->sessions = state->sessions * kept + r->sessions;
+	state->sessions = state->sessions * kept + sessions;
 	const double errors = logged_errors_count(state, r);
 	state->errors = fmin(state->errors * kept + errors, state->sessions);
 	state->log = r->log;
@@ -77,9 +77,10 @@ struct logged_outcome logged_errors_add(struct logged_errors *state, const struc
 	/* A fault that is not proven yet must not become usual, but traffic changes beside a bot. */
 	const double weight = state->errors >= least ? 0.1 : 1;
 	if (!state->is_failing)
-		logged_errors_learn(state, weight * (double)r->ms, weight * (r->sessions - errors));
+		logged_errors_learn(state, weight * (double)r->ms, weight * (sessions - errors));
 
-	const double due = state->is_failing ? state->owed + errors : 0;
+	const double own = errors * r->sessions / fmax(sessions, 1e-9);
+	const double due = state->is_failing ? state->owed + own : 0;
 	const double failed = floor(fmin(due, round(r->sessions)));
 	state->owed = fmin(due - failed, fmax(state->sessions / fmax(state->ms, 1) * LAG_MS, 1));
 	return (struct logged_outcome){ .failed = (int64_t)failed };

@@ -16,7 +16,7 @@
 struct logged_reading {
 	int64_t ms; /* since the last poll */
 	double sessions; /* that began in this time */
-	double others; /* the sum of `sessions` in the states of the daemon's other servers */
+	double others; /* the same for the daemon's other ports, and from other HAProxys */
 	uint64_t log; /* identifies it; 0: none is followed */
 	int64_t count; /* as in struct network_log */
 	int64_t rate;
@@ -24,7 +24,8 @@ struct logged_reading {
 	bool is_known; /* the error is a well-known one, which stray clients do not cause */
 };
 
-/* A server in one HAProxy. Zero-initialize it. In each sum, older polls weigh less. */
+/* A server in one HAProxy. Zero-initialize it. Each sum is of its whole daemon, and older polls
+ * weigh less. */
 struct logged_errors {
 	uint64_t log; /* this and the next are from the last reading */
 	int64_t count;
@@ -33,7 +34,7 @@ struct logged_errors {
 	double errors;
 	double usual_ms; /* this and the next are from polls without failures */
 	double usual_successes;
-	double owed; /* errors that have not been counted as failures yet */
+	double owed; /* the server's own errors that have not been counted as failures yet */
 	bool is_failing;
 };
 

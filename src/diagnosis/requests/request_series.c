@@ -179,6 +179,7 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	round->is_hanging |= more->is_hanging;
 	round->is_waiting |= more->is_waiting;
 	round->has_bad_server |= more->has_bad_server;
+	round->has_known_error |= more->has_known_error;
 	round->denies_all |= more->denies_all;
 }
 
@@ -419,12 +420,15 @@ void request_series_add(struct request_series *s, const struct request_increase 
 			   (struct session_sum){ round->sessions.open_ms, round->sessions.ended,
 						 (double)round->ms });
 	const struct request_sum sum = request_series_sum(round, s->type, 0);
+	/* An upgrade can add a harmless warning to each session. */
+	const bool is_logged = requests_mode_at(s->dominant)->code == PROBLEM_LOGGED_ERRORS;
 	share_detector_add(
 		&s->failures, sum,
 		&(struct share_rules){ .pace = pace,
 				       .suspect = request_series_find_suspect(s, round, pace),
 				       .tolerated = s->tolerated,
-				       .is_hanging = round->is_hanging });
+				       .is_hanging = round->is_hanging,
+				       .is_unproven = is_logged && !round->has_known_error });
 	/* The first polls of an outage come before its alarm. */
 	if (!request_series_is_failing(s) && request_sum_share(sum) < 0.9)
 		recent_requests_add(&s->successes, (double)request_sum_good(sum), 0, sum.ms);

@@ -328,7 +328,7 @@ static enum severity share_hold(const struct share_state *s, const struct share_
 static void share_conclude(struct share_detector *d, enum detector_pace pace)
 {
 	const struct share_state *s = &d->state;
-	const bool is_total = share_is_total(s);
+	const bool is_total = s->alarm.level == SEVERITY_CRITICAL && share_is_total(s);
 	const struct request_sum sum =
 		share_range(s, is_total ? share_find_streak(s) : 0, s->count);
 	d->verdict = detector_conclude(&s->alarm, sum, is_total, pace);
@@ -374,7 +374,8 @@ void share_detector_add(struct share_detector *d, struct request_sum increase,
 		const bool is_relapse = s->alarm.past.failed > 0 && pause_ms < HALF * LASTING_MS;
 		s->relapse_ms = is_relapse ? MIN(MAX(pause_ms, 0), BURST_MS) : 0;
 	}
-	s->alarm.level = severity_worse(proven, held);
+	const enum severity most = rules->is_unproven ? SEVERITY_WARNING : SEVERITY_CRITICAL;
+	s->alarm.level = severity_worse(MIN(proven, most), held);
 	share_conclude(d, rules->is_hanging ? DETECTOR_CONTINUOUS : rules->pace);
 	if (detector_has_expired(&s->alarm, sum))
 		share_detector_close(d);

@@ -25,6 +25,7 @@ struct share_rules {
 	enum share_suspect suspect;
 	double tolerated; /* the declared share at which a warning begins; 0: none */
 	bool is_hanging; /* requests are still waiting, so successes prove no recovery */
+	bool is_unproven; /* the requests may not have failed at all, so they raise at most a warning */
 };
 
 enum share_recovery {
