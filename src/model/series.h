@@ -46,18 +46,6 @@ static inline int32_t series_most(const struct series *series)
 	return most;
 }
 
-/* The lowest reading, likewise. */
-static inline int32_t series_least(const struct series *series)
-{
-	int32_t least = SERIES_GAP;
-	for (size_t i = 0; i < series->count; i++) {
-		int32_t value = series_at(series, i);
-		if (value != SERIES_GAP && (least == SERIES_GAP || value < least))
-			least = value;
-	}
-	return least;
-}
-
 /* The sum of two series, aligned at their newest readings. `b` may be NULL. A gap in one counts as 0. */
 static inline struct series series_add(const struct series *a, const struct series *b)
 {

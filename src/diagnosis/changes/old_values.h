@@ -68,7 +68,7 @@ void old_values_note(struct old_values *old_values, const struct old_value *chan
 void old_values_compare(struct old_values *old_values, const struct cluster *before,
 			const struct cluster *now, int64_t now_ms);
 
-/* "oper with holter" if the CIB's change at this time is the latest here, and an action made it;
+/* The login if the CIB's change at this time is the latest here, and an action made it;
  * else NULL. */
 const char *old_values_operator(const struct old_values *old_values, int64_t changed_ms);
 
