@@ -140,6 +140,16 @@ static void a_logged_error_fails_each_backend_of_its_daemon(UNUSED void **state)
 	mail_end(&m);
 }
 
+static void a_warning_for_each_session_is_never_critical(UNUSED void **state)
+{
+	struct mail m = mail_begin(30 * CLOCK_DAY_MS, 993);
+	m.line = "imap: Warning: The setting mail_plugins is deprecated";
+	mail_poll(&m, 40);
+	assert_judged(&m.judged, PROBLEM_LOGGED_ERRORS, SEVERITY_WARNING, m.line);
+	assert_int_equal(m.judged.problems->verdict, SEVERITY_WARNING);
+	mail_end(&m);
+}
+
 static void a_servers_certificate_warns_before_it_expires(UNUSED void **state)
 {
 	static const struct {
@@ -202,6 +212,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_logged_error_fails_each_backend_of_its_daemon),
+		cmocka_unit_test(a_warning_for_each_session_is_never_critical),
 		cmocka_unit_test(a_servers_certificate_warns_before_it_expires),
 		cmocka_unit_test(an_expired_certificate_explains_only_those_who_complain_of_it),
 		cmocka_unit_test(a_certificate_that_expired_long_ago_can_still_be_the_cause),

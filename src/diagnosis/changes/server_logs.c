@@ -9,6 +9,7 @@
 
 #include "model/cluster.h"
 #include "model/network/network.h"
+#include "model/units/error_text.h"
 #include "model/units/log_kind.h"
 
 static double server_logs_count_sessions(const struct history_row *row, int64_t ms)
@@ -44,6 +45,12 @@ static double server_logs_count_others(const struct history *history, const stru
 	return sessions;
 }
 
+static bool server_logs_is_clear(const char *line)
+{
+	return line != NULL && error_text_rank(line) != ERROR_RANK_NONE &&
+	       !error_text_is_warning(line);
+}
+
 static struct logged_outcome server_logs_read(const struct history *history,
 					      const struct cluster *c,
 					      const struct cluster_proxy *server,
@@ -62,9 +69,9 @@ static struct logged_outcome server_logs_read(const struct history *history,
 		reading.count = log->count;
 		reading.rate = log->rate;
 		reading.is_known = log_kind_is_known_error(log->line);
+		more->has_clear_error |= reading.is_known || server_logs_is_clear(log->line);
 		reading.others = server_logs_count_others(history, c, server, &reading);
 	}
-	more->has_known_error |= reading.is_known;
 	const struct logged_outcome outcome = logged_errors_add(&row->trail.logged, &reading);
 	if (outcome.failed > 0) {
 		row->trail.failure_score += (double)outcome.failed;

@@ -179,7 +179,7 @@ void request_series_merge(struct request_increase *round, const struct request_i
 	round->is_hanging |= more->is_hanging;
 	round->is_waiting |= more->is_waiting;
 	round->has_bad_server |= more->has_bad_server;
-	round->has_known_error |= more->has_known_error;
+	round->has_clear_error |= more->has_clear_error;
 	round->denies_all |= more->denies_all;
 }
 
@@ -428,7 +428,7 @@ void request_series_add(struct request_series *s, const struct request_increase 
 				       .suspect = request_series_find_suspect(s, round, pace),
 				       .tolerated = s->tolerated,
 				       .is_hanging = round->is_hanging,
-				       .is_unproven = is_logged && !round->has_known_error });
+				       .is_unproven = is_logged && !round->has_clear_error });
 	/* The first polls of an outage come before its alarm. */
 	if (!request_series_is_failing(s) && request_sum_share(sum) < 0.9)
 		recent_requests_add(&s->successes, (double)request_sum_good(sum), 0, sum.ms);

@@ -29,7 +29,7 @@ struct request_increase {
 	struct session_sum sessions; /* without its `ms` */
 	bool is_hanging; /* as in struct share_rules */
 	bool has_bad_server; /* one fails all of its requests, and its peers do not */
-	bool has_known_error; /* a server logs one that fails its sessions for certain */
+	bool has_clear_error; /* a server logs more than a warning */
 	bool is_waiting; /* a server is silent, but may not have been for long enough to hang */
 	bool denies_all; /* a rule has done so since HAProxy's start */
 };

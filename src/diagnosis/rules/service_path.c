@@ -305,9 +305,11 @@ static bool service_path_mark_errors(struct rule_context *ctx, const struct prob
 	if (service == PATH_NONE)
 		return false;
 	struct hop *hop = path_hop(ctx->path, service);
-	/* Scanners fail handshakes, too, so only missing successes can tell that those are an outage. */
-	const bool has_share = p->statement.all > 0 &&
-			       (p->id != PROBLEM_TLS_REFUSED || p->severity == SEVERITY_CRITICAL);
+	/* Scanners fail handshakes, too, and a logged warning may be harmless. Only the detector can
+	 * tell that those are an outage. */
+	const bool is_ambiguous = p->id == PROBLEM_TLS_REFUSED || p->id == PROBLEM_LOGGED_ERRORS;
+	const bool has_share =
+		p->statement.all > 0 && (!is_ambiguous || p->severity == SEVERITY_CRITICAL);
 	if (fails_all || (has_share && p->statement.some * 100 >= p->statement.all * DOWN_PERCENT))
 		hop->fault = FAULT_ERRORS;
 	else if (hop->fault == FAULT_NONE)
