@@ -452,7 +452,9 @@ class ServicePath(Case):
             self.assertIn(f'holter_service_state{{service="app",state="{state}"}} {int(state == "degraded")}\n', metrics)
 
     def test_no_http_request_to_the_port_of_a_database_is_suggested(self):
-        for name, port, mode, is_http in (("app", 3306, "tcp", False), ("app", 8080, "tcp", True), ("db", 8080, "tcp", False), ("db", 8080, "http", True)):
+        """Statistics do not show the port of a TCP server's HTTP check, and any port can be a database's."""
+        for name, port, mode, is_http in (("app", 3306, "tcp", False), ("app", 8080, "tcp", False), ("db", 8080, "tcp", False),
+                                          ("app", 8080, "http", True), ("db", 8080, "http", True)):
             table = ("# pxname,svname,status,type,check_status,check_code,addr,mode,\n"
                      f"{name},a,DOWN,2,L7STS,503,192.0.2.1:{port},{mode},\n{name},BACKEND,DOWN,1,,,,{mode},\n")
             self.assertEqual("curl" in run("snapshot", f"--haproxy=file:{self.write('stats.csv', table)}").stdout, is_http, table)

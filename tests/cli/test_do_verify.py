@@ -88,7 +88,9 @@ queries=$(grep -c 'crm_simulate.*--live-check' "$LAB/calls") edit=
         result = self.do("standby", "n1", "--yes")
         self.assertEqual(result.returncode, 0, result.stderr)
         # crm_mon is asked again and again here, and each change came between two readings. On a busy machine it takes longer than foretold.
-        measured = re.search(r"\ndone and verified; (vip was down for \d+s( \(expected 4s\)|, longer than expected.*))\n$", result.stdout)[1]
+        outcome = r"\ndone and verified; (vip was down for \d+s( \(expected 4s\)|, longer than expected.*))\n$"
+        self.assertRegex(result.stdout, outcome)
+        measured = re.search(outcome, result.stdout)[1]
         self.assertIn(f'outcome="done: {measured}"\n', self.get("state/holter/audit.log"))
         self.assertIn(f"\ncommand\tmeasured\t{measured}\t0\ncommand\tstandby\t", self.get("state/holter/journal-local"))
         os.unlink(f"{self.lab}/standby")
