@@ -254,7 +254,7 @@ def operators_see_each_others_actions(lab):
         moved, paused, banned = [event for event in events if event["kind"] == "action"][-3:]
         assert re.fullmatch(rf"ada moved slow to {there}; took \d+s", moved["text"]), shown
         assert re.fullmatch(r'bob put node3 in standby \("new disk/2"\); took \d+s', paused["text"]), shown
-        assert 'test"): done' in banned["text"] and "\x1b" not in banned["text"], shown
+        assert re.search(r'test"\); took \d+s$', banned["text"]) and "\x1b" not in banned["text"], shown
         assert paused["changed"] == "standby@node3", shown
         assert any(event["story"] == moved["id"] and (event["kind"], event["resource"]) == ("stop", "slow") for event in events), shown
         by_hand = [event for event in events if "by-hand" in event["text"]][-1]
