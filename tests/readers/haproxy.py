@@ -58,7 +58,7 @@ def number(text):
 CLIENTS_GOT = {"no-backend", "backend-without-servers", "backend-was-down", "queue-full", "queue-timeout", "servers-refuse", "answers-missing",
                "application-errors", "answers-cut", "connections-closed", "answers-stopped", "haproxy-errors", "frontend-errors",
                "answers-withheld", "client-errors", "requests-redirected", "requests-denied", "connections-denied", "requests-broken", "clients-leave",
-               "connections-retried", "connections-dropped", "tls-refused"}
+               "connections-retried", "connections-dropped", "tls-refused", "logged-errors"}
 
 
 class Table:

@@ -340,6 +340,12 @@ def names_haproxy(element):
     return any("haproxy" in element.get(name, "").lower() for name in ("resource_agent", "image"))
 
 
+def repeats(root):
+    """The resources under nodes that crm_mon -rn lists again in a partly active group or clone."""
+    members = {(each.get("id"), on.get("name")) for each in root.findall("resources/*//resource") for on in each.findall("node")}
+    return {each for each in root.findall("nodes/node/resource") for on in each.findall("node")[:1] if (each.get("id"), on.get("name")) in members}
+
+
 def expected(path):
     """The facts of the cluster, or None where the document is none, or none of a status."""
     root = status_of(path)
@@ -348,6 +354,8 @@ def expected(path):
     nodes = [node(element, root) for element in root.findall("nodes/node")]
     tree = [found for part in ("nodes", "resources") for top in root.findall(part)
             for holder in (top.findall("node") if part == "nodes" else [top]) for found in walk(holder)]
+    repeated = repeats(root)
+    tree = [found for found in tree if found[0] not in repeated]
     leaves = [element for element, _, _ in tree if element.tag == "resource"]
     seen = sights(root, leaves)
     return {
