@@ -59,8 +59,8 @@ static const struct marks_row {
 
 static bool marks_has_attribute(const struct pacemaker *status, const char *pattern)
 {
-	for (const struct pcmk_node *n = status->nodes; n < status->nodes + status->node_count;
-	     n++) {
+	for (size_t node = 0; node < status->node_count; node++) {
+		const struct pcmk_node *n = &status->nodes[node];
 		for (size_t i = 0; i < n->attribute_count; i++) {
 			char pair[256];
 			snprintf(pair, sizeof(pair), "%s=%s%s", n->attributes[i].name,
