@@ -314,6 +314,7 @@ static void a_file_in_utf16_is_read_whole_or_refused(void **state)
 
 	assert_false(load(&settings, FOR_CONSOLE, write_wide_file(limit + 2), NULL, NULL, &err));
 	assert_non_null(strstr(err.text, "wide.conf: configuration file is larger than 512 KiB"));
+	config_settings_done(&settings);
 }
 
 int main(void)
