@@ -70,7 +70,7 @@ static size_t hana_tables_split(const char *line, struct slice words[static COLU
 static bool hana_tables_align(const char *header, const char *line, bool has_time,
 			      struct slice cells[static COLUMNS_MAX])
 {
-	struct slice titles[COLUMNS_MAX];
+	struct slice titles[COLUMNS_MAX] = { { header, 0 } };
 	struct slice words[COLUMNS_MAX];
 	const size_t columns = hana_tables_split(header, titles);
 	const size_t count = hana_tables_split(line, words);
