@@ -76,8 +76,8 @@ static bool expiry_relate_backends(struct rule_context *ctx, uint32_t hop)
 {
 	const struct cluster *c = ctx->cluster;
 	bool has_complaint = false;
-	for (const struct cluster_service *s = c->services; s < c->services + c->service_count;
-	     s++) {
+	for (size_t i = 0; i < c->service_count; i++) {
+		const struct cluster_service *s = &c->services[i];
 		SERVICE_FOREACH_SERVER (server, c, s) {
 			const struct network_log *log = network_find_log(c, server);
 			const struct node_service *unit = service_behind(c, server);
